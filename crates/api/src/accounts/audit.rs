@@ -15,18 +15,15 @@ use yepiao_server::views::rolls::Address;
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 
 /// An entry of the audit log. Each entry contains the digest of the previous one.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AuditEntry {
     /// The sequence number of the entry. Numbers start at 0 and have no gaps.
     seq: i64,
     at: Rfc3339,
     /// The account that performed the action. Missing for actions of the command line or the
     /// service itself.
-    #[serde(skip_serializing_if = "Option::is_none")]
     account: Option<String>,
     /// The account's name. Present only if the request has `names=true`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     name: Option<String>,
     /// The name of the action. Names that begin with `looked.` record access to personal data.
     action: String,
@@ -37,17 +34,11 @@ struct AuditEntry {
     /// The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
     /// owners, claims or nominations or changed a flat's phone number, and only if the caller may
     /// see that data.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     room: Option<String>,
     /// The parts of `room`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     address: Option<Address>,
     /// The nominee's masked name. Present only if the caller may see nominations and the
     /// nomination's form is not yet erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     nominee: Option<String>,
     /// Details without personal data.
     #[schema(value_type = Object)]
@@ -59,8 +50,7 @@ struct AuditEntry {
 }
 
 /// Query option to include account names.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct NamesQuery {
     /// Whether each entry includes the name of the account that acted. The log itself stores no
     /// names.
@@ -157,16 +147,9 @@ pub(crate) fn routes(router: &mut Router) {
 /// List the entries of the audit log.
 ///
 /// Only the chair, supervisors and auditors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/audit",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<AuditEntry>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/audit")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(ListPage<AuditEntry>))]
 fn list_audit_entries(
     call: StaffCall,
     options: QueryParams<NamesQuery>,

@@ -8,8 +8,7 @@ use yepiao_server::http::password_attempts::{begin_reauthentication, try_passwor
 use yepiao_server::prelude::*;
 
 /// A new authenticator app, with the account holder's credentials.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewAuthenticator {
     /// The key that you gave the app: 160 random bits in upper-case Base32.
     #[schema(value_type = String, min_length = 32, max_length = 32)]
@@ -27,7 +26,7 @@ struct NewAuthenticator {
 }
 
 /// The recovery codes of a new authenticator app. They cannot be shown again.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AddedAuthenticator {
     /// Each of these can be used once instead of a code from the app.
     #[schema(value_type = Vec<String>)]
@@ -35,8 +34,7 @@ struct AddedAuthenticator {
 }
 
 /// The credentials needed to remove an authenticator app.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct AuthenticatorRemoval {
     /// The account's password.
     #[schema(value_type = String, format = Password, max_length = 1024)]
@@ -58,11 +56,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// The app must use RFC 6238 with SHA-1, six digits and 30-second steps. From now on, signing in
 /// from a new browser requires its code, even after a password reset. All other sessions end, but
 /// API tokens stay valid.
-#[utoipa::path(
-    post,
-    path = "/api/v1/me/authenticator",
-    responses((status = 201, description = "The recovery codes", body = AddedAuthenticator))
-)]
+#[route(POST, "/api/v1/me/authenticator")]
+#[responds(201, "The recovery codes", AddedAuthenticator)]
 async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>) -> Answer {
     let login = begin_reauthentication(&call).await?;
     let NewAuthenticator { key, app_code, password, code } =
@@ -91,11 +86,8 @@ async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>
 ///
 /// If both the app and the recovery codes are lost, the operator can run
 /// `yepiao admin remove-authenticator` instead.
-#[utoipa::path(
-    post,
-    path = "/api/v1/me/authenticator/remove",
-    responses((status = 204, description = "Removed"))
-)]
+#[route(POST, "/api/v1/me/authenticator/remove")]
+#[responds(204, "Removed")]
 async fn remove_authenticator(call: StaffCall<Caller>, body: Body<AuthenticatorRemoval>) -> Answer {
     let login = begin_reauthentication(&call).await?;
     let AuthenticatorRemoval { password, code } =

@@ -11,8 +11,7 @@ use yepiao_server::prelude::*;
 use yepiao_store::accounts::community;
 
 /// Query parameters for listing communities.
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct CommunitiesQuery {
     /// Search text for the community's name or address.
@@ -30,9 +29,7 @@ struct CommunitiesQuery {
 }
 
 /// A community's data.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = CommunityInput)]
+#[request(as = CommunityInput)]
 pub(crate) struct CommunityBody {
     /// The name by which the community is commonly known.
     #[schema(min_length = 1, max_length = 60, example = "湖光小区")]
@@ -63,7 +60,7 @@ pub(crate) struct CommunityBody {
 }
 
 /// A community.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(crate) struct Community {
     id: String,
     name: String,
@@ -72,27 +69,19 @@ pub(crate) struct Community {
     rules: String,
     /// The community's place, if Yepiao had no rule set for it when it was chosen. If it has one
     /// now, change `rules` to it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false)]
+    #[schema(value_type = Option<String>)]
     unsupported_place: Option<UnsupportedPlace>,
     /// IANA name of the time zone.
     time_zone: String,
     created_at: Rfc3339,
     /// The day on which the preparatory group was formed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     group_formed_on: Option<String>,
     /// For a rehearsal: the id of the real community. Missing otherwise.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     rehearsal_of: Option<String>,
     /// When the rehearsal will be deleted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     wipe_at: Option<Rfc3339>,
     /// The id of its subdistrict office.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     office: Option<String>,
 }
 
@@ -168,12 +157,9 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// Returns the communities in which the caller has a role, and those of the caller's offices.
 /// Operators get all communities.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities",
-    operation_id = "list",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>)))
-)]
+#[route(GET, "/api/v1/communities")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(Page<Community>))]
 fn list_communities(
     call: StaffCall<Caller>,
     query: QueryParams<CommunitiesQuery>,
@@ -196,17 +182,9 @@ fn list_communities(
 /// Create a community.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities",
-    operation_id = "found",
-    responses((
-        status = 201,
-        description = "Created",
-        body = Community,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities")]
+#[operation_id = "found"]
+#[responds(201, "Created", Community, headers("Location", "ETag"))]
 fn create_community(call: StaffCall<Caller>, body: Body<CommunityBody>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         created_reply(communities::create(ctx, caller, body.read()?.into())?)
@@ -216,16 +194,8 @@ fn create_community(call: StaffCall<Caller>, body: Body<CommunityBody>) -> Pendi
 /// Create a community that belongs to a subdistrict office.
 ///
 /// Operators, the office's staff and those of its district may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/offices/{office}/communities",
-    responses((
-        status = 201,
-        description = "Created",
-        body = Community,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/offices/{office}/communities")]
+#[responds(201, "Created", Community, headers("Location", "ETag"))]
 fn create_in_office(call: StaffCall<OfficeAccess>, body: Body<CommunityBody>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         created_reply(communities::create_in_office(ctx, access, body.read()?.into())?)
@@ -233,17 +203,9 @@ fn create_in_office(call: StaffCall<OfficeAccess>, body: Body<CommunityBody>) ->
 }
 
 /// Get a community.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}",
-    operation_id = "show",
-    responses((
-        status = 200,
-        description = "The community",
-        body = Community,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}")]
+#[operation_id = "show"]
+#[responds(200, "The community", Community, headers("ETag"))]
 fn show_community(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| community_reply(200, communities::get(ctx, access)?))
 }
@@ -251,13 +213,10 @@ fn show_community(call: StaffCall) -> PendingAnswer {
 /// Change a community's data.
 ///
 /// Only operators, the chair, and the staff of its subdistrict office or district may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}",
-    operation_id = "change",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}")]
+#[operation_id = "change"]
+#[header("If-Match", "The latest ETag")]
+#[responds(200, "Changed", Community, headers("ETag"))]
 fn update_community(call: StaffCall, body: Body<CommunityBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -269,17 +228,9 @@ fn update_community(call: StaffCall, body: Body<CommunityBody>) -> PendingAnswer
 ///
 /// Creates a separate community with the same flats, the same staff and fictional owners. Legal
 /// waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/rehearsal",
-    operation_id = "rehearse",
-    responses((
-        status = 201,
-        description = "Created",
-        body = Community,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/rehearsal")]
+#[operation_id = "rehearse"]
+#[responds(201, "Created", Community, headers("Location", "ETag"))]
 fn begin_rehearsal(call: StaffCall) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| created_reply(rehearsals::begin(ctx, access)?))
 }
@@ -288,12 +239,8 @@ fn begin_rehearsal(call: StaffCall) -> PendingAnswer {
 ///
 /// Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
 /// chair may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/rehearsal",
-    operation_id = "end_rehearsal",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/rehearsal")]
+#[responds(204, "Deleted")]
 fn end_rehearsal(call: StaffCall) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         rehearsals::end(ctx, access)?;

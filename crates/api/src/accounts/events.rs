@@ -7,15 +7,13 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::events::FeedEvent;
 
 /// A page of the event feed.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct FeedPage {
     /// The events, oldest first.
     items: Vec<FeedEvent>,
     /// Where to continue, now or later. It is present even if the page is empty, and never expires.
     cursor: String,
     /// The same as `cursor`, but missing if no further event is waiting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next: Option<String>,
 }
 
@@ -30,11 +28,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// Store each page's `cursor` and send it with your next request, and you miss no event. If the
 /// service was restored from a backup, you get a `feed.restored` event and should read the current
 /// state again. Ignore types that you do not know.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/events",
-    responses((status = 200, description = "A page, oldest first", body = FeedPage))
-)]
+#[route(GET, "/api/v1/communities/{community}/events")]
+#[responds(200, "A page, oldest first", FeedPage)]
 fn list_events(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let [last_seen] = query.after_key()?;

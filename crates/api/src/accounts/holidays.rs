@@ -12,7 +12,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// The years for which the service has holiday data.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ServiceHolidays {
     /// The first current or future year without holiday data.
     missing_year: i16,
@@ -55,11 +55,8 @@ struct HolidayDays {
 /// Get the manually entered holidays and the next year that has none.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/holidays",
-    responses((status = 200, description = "The years", body = ServiceHolidays))
-)]
+#[route(GET, "/api/v1/system/holidays")]
+#[responds(200, "The years", ServiceHolidays)]
 fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
     call.query(move |ctx, _| {
         let KnownYears { missing, is_due, entered } = holidays::load_known_years(ctx)?;
@@ -87,11 +84,8 @@ fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
 ///
 /// They apply immediately on all instances, to every poll whose roll is not published yet. A poll
 /// whose roll is published keeps its rules and its deadlines. Only operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/system/holidays",
-    responses((status = 204, description = "Entered"))
-)]
+#[route(POST, "/api/v1/system/holidays")]
+#[responds(204, "Entered")]
 fn enter_holidays(call: StaffCall<Caller>, body: Body<HolidayYear>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         let HolidayYear { year, holidays: days_off, working_weekends } = body.read()?;

@@ -8,9 +8,7 @@ use yepiao_server::prelude::*;
 use yepiao_store::accounts::invitation::Grant;
 
 /// The data for creating an account from an invitation link.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewAccount)]
+#[request(as = NewAccount)]
 pub(crate) struct AcceptBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -29,16 +27,14 @@ pub(crate) struct AcceptBody {
 }
 
 /// A new account.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(crate) struct CreatedAccount {
     /// The account's id.
     account: String,
 }
 
 /// A new password for the link's account.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Reset)]
+#[request(as = Reset)]
 pub(crate) struct ResetBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -48,9 +44,7 @@ pub(crate) struct ResetBody {
 }
 
 /// Identifies a one-time link by its secret.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = InvitationSecret)]
+#[request(as = InvitationSecret)]
 pub(crate) struct LinkBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -58,36 +52,23 @@ pub(crate) struct LinkBody {
 }
 
 /// The details of a one-time link.
-#[derive(Serialize, ToSchema)]
-#[schema(as = LinkLookedAt)]
+#[response(as = LinkLookedAt)]
 struct LinkDetails {
     /// The state of the link. The link can be used only if this is `good`.
     state: LinkState,
     /// The role that the link grants. Missing if the link resets a password.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     role: Option<Grant>,
     /// The community in which the link grants the role.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     community_name: Option<String>,
     /// The subdistrict office or district whose staff the link's holder joins.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     office_name: Option<String>,
     /// The login of the account whose password the link resets.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     login: Option<String>,
     /// The link's creator, who can issue a new one. Missing if the operator created the link on the
     /// server.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     made_by: Option<String>,
     /// The invited person's name, if the link's creator entered one. Clients should suggest it for
     /// the new account.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     name: Option<String>,
     expires_at: Rfc3339,
     /// Whether signing in requires an SMS code. If so, a new account can omit `phone` and verify a
@@ -96,7 +77,6 @@ struct LinkDetails {
     /// Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee.
     /// Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     has_committee: bool,
 }
 
@@ -112,12 +92,9 @@ pub(crate) fn routes(router: &mut Router) {
 /// Create an account with the role that a link grants.
 ///
 /// The new user has to sign in afterwards.
-#[utoipa::path(
-    post,
-    path = "/api/v1/invitations/accept",
-    operation_id = "accept",
-    responses((status = 201, description = "The account", body = CreatedAccount))
-)]
+#[route(POST, "/api/v1/invitations/accept")]
+#[operation_id = "accept"]
+#[responds(201, "The account", CreatedAccount)]
 async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
     call.check_attempt_limit()?;
     let AcceptBody { secret, login, name, phone, password } =
@@ -148,12 +125,9 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
 /// Set a new password through a link.
 ///
 /// Ends all sessions of the account, stops trusting its browsers and revokes its tokens.
-#[utoipa::path(
-    post,
-    path = "/api/v1/invitations/reset",
-    operation_id = "reset",
-    responses((status = 204, description = "Changed"))
-)]
+#[route(POST, "/api/v1/invitations/reset")]
+#[operation_id = "reset"]
+#[responds(204, "Changed")]
 async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
     let ResetBody { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
@@ -176,12 +150,9 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
 ///
 /// This does not consume the link. It also works for an invalid link, so the holder knows whom to
 /// ask for a new one.
-#[utoipa::path(
-    post,
-    path = "/api/v1/invitations/look",
-    operation_id = "look_at_link",
-    responses((status = 200, description = "The link", body = LinkDetails))
-)]
+#[route(POST, "/api/v1/invitations/look")]
+#[operation_id = "look_at_link"]
+#[responds(200, "The link", LinkDetails)]
 async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
@@ -205,12 +176,9 @@ async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
 }
 
 /// Give the caller's account the role that a link grants.
-#[utoipa::path(
-    post,
-    path = "/api/v1/invitations/join",
-    operation_id = "join_in",
-    responses((status = 204, description = "Changed"))
-)]
+#[route(POST, "/api/v1/invitations/join")]
+#[operation_id = "join_in"]
+#[responds(204, "Changed")]
 async fn join_community(call: StaffCall<Caller>, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     call.write(body.raw_bytes(), move |ctx, caller| {

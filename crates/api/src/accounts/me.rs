@@ -11,7 +11,7 @@ use yepiao_server::views::offices::OfficeView;
 use yepiao_store::accounts::membership::Role;
 
 /// The caller's account and roles.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Me {
     /// The account's id.
     id: String,
@@ -23,17 +23,15 @@ struct Me {
     /// The communities in which the account represents the property company. Missing if there are
     /// none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     company_of: Vec<ServedCommunity>,
     /// The offices that the account works for. The account supervises their communities, but these
     /// are not listed in `roles`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     offices: Vec<OfficeView>,
 }
 
 /// A community whose property company the caller works for.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ServedCommunity {
     /// The community's id.
     community: String,
@@ -41,8 +39,7 @@ struct ServedCommunity {
 }
 
 /// A role in a community.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Held)]
+#[response(as = Held)]
 struct CommunityRole {
     /// The community's id.
     community: String,
@@ -52,7 +49,8 @@ struct CommunityRole {
 }
 
 /// The caller's name and phone number.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[response]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Profile {
     /// The name that colleagues see.
@@ -60,23 +58,21 @@ pub(crate) struct Profile {
     name: String,
     /// A mobile number. Omit it to remove the stored number, which is not allowed while two-factor
     /// authentication is enabled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    #[schema(value_type = Option<String>, max_length = 40)]
     phone: Option<Zeroizing<String>>,
     /// The code that `POST /api/v1/me/codes` sent to the old number. It is required to replace an
     /// existing `phone` while two-factor authentication is enabled, and is never returned.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    #[serde(default)]
+    #[schema(value_type = Option<String>, max_length = 40)]
     code: Option<Zeroizing<String>>,
     /// Like `code`, but sent to the new number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    #[serde(default)]
+    #[schema(value_type = Option<String>, max_length = 40)]
     new_phone_code: Option<Zeroizing<String>>,
 }
 
 /// The old and the new password.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(crate) struct NewPassword {
     #[schema(value_type = String, format = Password, max_length = 1024)]
     old: Zeroizing<String>,
@@ -94,12 +90,9 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get the caller's account and roles.
-#[utoipa::path(
-    get,
-    path = "/api/v1/me",
-    operation_id = "show",
-    responses((status = 200, description = "The account", body = Me))
-)]
+#[route(GET, "/api/v1/me")]
+#[operation_id = "show"]
+#[responds(200, "The account", Me)]
 fn show_account(call: StaffCall<Caller>) -> PendingAnswer {
     call.query(|ctx, caller| {
         let account = access::load_account(ctx, caller)?;
@@ -137,16 +130,8 @@ fn profile_reply(profile: me::Profile, version: i64) -> Result<Reply> {
 }
 
 /// Get the caller's name and phone number.
-#[utoipa::path(
-    get,
-    path = "/api/v1/me/profile",
-    responses((
-        status = 200,
-        description = "The profile",
-        body = Profile,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/me/profile")]
+#[responds(200, "The profile", Profile, headers("ETag"))]
 fn show_profile(call: StaffCall<Caller>) -> PendingAnswer {
     call.query(|ctx, caller| {
         let (profile, version) = me::get_profile(ctx, caller)?;
@@ -157,12 +142,9 @@ fn show_profile(call: StaffCall<Caller>) -> PendingAnswer {
 /// Change the caller's name and phone number.
 ///
 /// The audit log of each community in which the caller has a role records the change.
-#[utoipa::path(
-    put,
-    path = "/api/v1/me/profile",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((status = 200, description = "Changed", body = Profile, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/me/profile")]
+#[header("If-Match", "The latest ETag")]
+#[responds(200, "Changed", Profile, headers("ETag"))]
 fn update_profile(call: StaffCall<Caller>, body: Body<Profile>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_or_refuse(body.raw_bytes(), move |ctx, caller| {
@@ -184,11 +166,8 @@ fn update_profile(call: StaffCall<Caller>, body: Body<Profile>) -> PendingAnswer
 ///
 /// Ends all other sessions of the account and stops trusting its other browsers. API tokens stay
 /// valid.
-#[utoipa::path(
-    put,
-    path = "/api/v1/me/password",
-    responses((status = 204, description = "Changed"))
-)]
+#[route(PUT, "/api/v1/me/password")]
+#[responds(204, "Changed")]
 async fn change_password(call: StaffCall<Caller>, body: Body<NewPassword>) -> Answer {
     let account = call.write_value(|ctx, caller| Ok(access::load_account(ctx, caller)?)).await?;
     call.check_attempt_limit()?;

@@ -12,24 +12,21 @@ use yepiao_server::views::offices::OfficeView;
 use yepiao_store::accounts::office::{Office, OfficeAccount};
 
 /// Path parameters of an office staff account.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct OfficeAccountPath {
     /// The account's id.
-    #[param(value_type = String)]
     account: AccountId,
 }
 
 /// Path parameters of an office's invitation.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct OfficeInvitationPath {
     /// The invitation's id.
-    #[param(value_type = String)]
     invitation: InvitationId,
 }
 
 /// A new subdistrict office or district.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewOffice {
     /// `street` or `district`.
     #[schema(example = "street")]
@@ -45,8 +42,7 @@ struct NewOffice {
 }
 
 /// An office's name, district and address.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OfficeUpdate {
     #[schema(min_length = 1, max_length = 60)]
     name: String,
@@ -60,7 +56,7 @@ struct OfficeUpdate {
 }
 
 /// An office staff account.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OfficeStaffMember {
     /// The account's id.
     account: String,
@@ -69,8 +65,7 @@ struct OfficeStaffMember {
 }
 
 /// An invitation to join an office's staff.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewOfficeInvitation {
     /// The invited person's name. It is only a label: anyone who has the link can use it under any
     /// name.
@@ -79,7 +74,7 @@ struct NewOfficeInvitation {
 }
 
 /// The offices whose staff supervise a community.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OfficesAbove {
     /// The community's subdistrict office, followed by that office's district. Empty if the
     /// community has no office.
@@ -87,11 +82,9 @@ struct OfficesAbove {
 }
 
 /// The subdistrict office that a community belongs to.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OfficeAssignment {
     /// The subdistrict office's id.
-    #[schema(value_type = String)]
     office: OfficeId,
 }
 
@@ -121,11 +114,8 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 ///
 /// Returns the offices that the caller works for, and the subdistrict offices in the caller's
 /// districts. Operators get all offices.
-#[utoipa::path(
-    get,
-    path = "/api/v1/offices",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<OfficeView>)))
-)]
+#[route(GET, "/api/v1/offices")]
+#[responds(200, "A page, oldest first", inline(Page<OfficeView>))]
 fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let limit = page.fetch_limit()?;
@@ -141,16 +131,8 @@ fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> Pendin
 /// Create a subdistrict office or a district.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/offices",
-    responses((
-        status = 201,
-        description = "Created",
-        body = OfficeView,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/offices")]
+#[responds(201, "Created", OfficeView, headers("Location", "ETag"))]
 fn create_office(call: StaffCall<Caller>, body: Body<NewOffice>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         let NewOffice { kind, name, district, address } = body.read()?;
@@ -169,16 +151,8 @@ fn create_office(call: StaffCall<Caller>, body: Body<NewOffice>) -> PendingAnswe
 }
 
 /// Get an office.
-#[utoipa::path(
-    get,
-    path = "/api/v1/offices/{office}",
-    responses((
-        status = 200,
-        description = "The office",
-        body = OfficeView,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/offices/{office}")]
+#[responds(200, "The office", OfficeView, headers("ETag"))]
 fn show_office(call: StaffCall<OfficeAccess>) -> PendingAnswer {
     call.query(move |_, access| office_reply(200, access.office()))
 }
@@ -186,17 +160,9 @@ fn show_office(call: StaffCall<OfficeAccess>) -> PendingAnswer {
 /// Change an office's name, district or address.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/offices/{office}",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((
-        status = 200,
-        description = "Changed",
-        body = OfficeView,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/offices/{office}")]
+#[header("If-Match", "The latest ETag")]
+#[responds(200, "Changed", OfficeView, headers("ETag"))]
 fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -209,15 +175,8 @@ fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> Pen
 }
 
 /// List an office's staff.
-#[utoipa::path(
-    get,
-    path = "/api/v1/offices/{office}/staff",
-    responses((
-        status = 200,
-        description = "A page, ordered by account",
-        body = inline(Page<OfficeStaffMember>)
-    ))
-)]
+#[route(GET, "/api/v1/offices/{office}/staff")]
+#[responds(200, "A page, ordered by account", inline(Page<OfficeStaffMember>))]
 fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -235,11 +194,8 @@ fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>
 /// Remove an account from an office's staff.
 ///
 /// This takes effect immediately in all its communities. Only operators may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/offices/{office}/staff/{account}",
-    responses((status = 204, description = "Removed"))
-)]
+#[route(DELETE, "/api/v1/offices/{office}/staff/{account}")]
+#[responds(204, "Removed")]
 fn remove_office_staff(
     call: StaffCall<OfficeAccess>,
     path: PathParams<OfficeAccountPath>,
@@ -253,11 +209,8 @@ fn remove_office_staff(
 /// Create a password reset link for an office staff member.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/offices/{office}/staff/{account}/reset",
-    responses((status = 201, description = "The link", body = Link))
-)]
+#[route(POST, "/api/v1/offices/{office}/staff/{account}/reset")]
+#[responds(201, "The link", Link)]
 async fn create_office_reset_link(
     call: StaffCall<OfficeAccess>,
     path: PathParams<OfficeAccountPath>,
@@ -277,11 +230,8 @@ async fn create_office_reset_link(
 ///
 /// They become a supervisor of all the office's communities, including those added later. Only
 /// operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/offices/{office}/invitations",
-    responses((status = 201, description = "The link", body = Link))
-)]
+#[route(POST, "/api/v1/offices/{office}/invitations")]
+#[responds(201, "The link", Link)]
 fn create_office_invitation(
     call: StaffCall<OfficeAccess>,
     body: Body<NewOfficeInvitation>,
@@ -298,11 +248,8 @@ fn create_office_invitation(
 /// List an office's invitations, without their links.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/offices/{office}/invitations",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
-)]
+#[route(GET, "/api/v1/offices/{office}/invitations")]
+#[responds(200, "A page, oldest first", inline(Page<Invitation>))]
 fn list_office_invitations(
     call: StaffCall<OfficeAccess>,
     page: QueryParams<PageQuery>,
@@ -326,11 +273,8 @@ fn list_office_invitations(
 /// Withdraw an office's unused invitation.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/offices/{office}/invitations/{invitation}",
-    responses((status = 204, description = "Withdrawn"))
-)]
+#[route(DELETE, "/api/v1/offices/{office}/invitations/{invitation}")]
+#[responds(204, "Withdrawn")]
 fn withdraw_office_invitation(
     call: StaffCall<OfficeAccess>,
     path: PathParams<OfficeInvitationPath>,
@@ -342,11 +286,8 @@ fn withdraw_office_invitation(
 }
 
 /// Get the offices whose staff supervise a community.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/office",
-    responses((status = 200, description = "The offices", body = OfficesAbove))
-)]
+#[route(GET, "/api/v1/communities/{community}/office")]
+#[responds(200, "The offices", OfficesAbove)]
 fn list_offices_above(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         reply::json(
@@ -364,11 +305,8 @@ fn list_offices_above(call: StaffCall) -> PendingAnswer {
 /// Assign a community to a subdistrict office.
 ///
 /// The staff of its earlier office lose their access immediately. Only operators may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/office",
-    responses((status = 204, description = "Changed"))
-)]
+#[route(PUT, "/api/v1/communities/{community}/office")]
+#[responds(204, "Changed")]
 fn assign_office(call: StaffCall, body: Body<OfficeAssignment>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         offices::assign_community(ctx, access, Some(&body.read()?.office))?;
@@ -379,11 +317,8 @@ fn assign_office(call: StaffCall, body: Body<OfficeAssignment>) -> PendingAnswer
 /// Remove a community from its subdistrict office.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/office",
-    responses((status = 204, description = "It belongs to no office"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/office")]
+#[responds(204, "It belongs to no office")]
 fn leave_office(call: StaffCall) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         offices::assign_community(ctx, access, None)?;

@@ -12,21 +12,19 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// All places. The list is short, so it has no pages.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Places {
     /// The places by id, so that each city follows its province.
     items: Vec<Place>,
 }
 
 /// A province, a city or the whole country, with what its law allows.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Place {
     #[schema(example = "jilin-changchun")]
     id: &'static str,
     name: BilingualText,
     /// The id of a city's province.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     province: Option<&'static str>,
     /// The words that identify the place in an address.
     address: Vec<String>,
@@ -35,36 +33,27 @@ struct Place {
     /// The value for the `rules` of a community here.
     rules: &'static str,
     /// The value for the `unsupported_place` of a community here, unless the place is supported.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     unsupported_place: Option<UnsupportedPlace>,
     /// The `unsupported_place` that communities here stored before the place was supported.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false)]
+    #[schema(value_type = Option<String>)]
     formerly_unsupported_as: Option<UnsupportedPlace>,
     phone: PlacePhoneVotes,
     ballot: PlaceBallots,
     /// Anything else that can invalidate a poll, with its articles.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     unusual: Option<BilingualText>,
     /// Names the local texts that the rules follow, or says that none was read.
     sources: BilingualText,
     /// Whether polls here should set `paper_only`. The API never sets it for you.
     suggests_paper_only: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     tellers: Option<PlaceTellers>,
     /// The share of the seats, in percent, for which the law recommends alternates.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     alternates_percent: Option<u8>,
     /// Whether the rule `non_response` must not be `follows_majority`.
     forbids_second_tally: bool,
 }
 
 /// Whether owners may vote by phone.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PlacePhoneVotes {
     /// `platform` if the law prescribes the official platform, and `platform_reported` if only a
     /// secondary source says so.
@@ -76,7 +65,7 @@ struct PlacePhoneVotes {
 }
 
 /// Whether ballots may be secret.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PlaceBallots {
     /// `signed` if the law asks for named (记名) or real-name (实名) votes.
     law: BallotLaw,
@@ -85,11 +74,9 @@ struct PlaceBallots {
 }
 
 /// How many owners must count the paper ballots.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PlaceTellers {
     min: u8,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     max: Option<u8>,
 }
 
@@ -133,11 +120,8 @@ impl From<&'static place::Place> for Place {
 ///
 /// Show `phone`, `ballot`, `unusual` and `sources` to whoever chooses the place. Some cities do not
 /// accept phone votes or secret ballots, although the API does.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/places",
-    responses((status = 200, description = "The places", body = Places))
-)]
+#[route(GET, "/api/v1/public/places")]
+#[responds(200, "The places", Places)]
 fn list_places(call: Call) -> PendingAnswer {
     call.query_anonymous(|_| {
         let places = Places { items: place::Place::list().map(Place::from).collect() };

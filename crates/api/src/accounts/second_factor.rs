@@ -17,7 +17,7 @@ use yepiao_server::views::staff_codes::StaffCodeSent;
 const MAX_CODE_LEN: usize = 40;
 
 /// The security status of the caller's account.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AccountSecurity {
     /// Whether two-factor authentication is enabled. If so, a code is required to use a new
     /// browser, change the phone number or create a token.
@@ -25,14 +25,11 @@ struct AccountSecurity {
     /// How many other sessions the account has.
     other_sessions: i64,
     /// The number of unused recovery codes. Present only if the account has an authenticator app.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     recovery_codes_left: Option<usize>,
 }
 
 /// A request for a verification code.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnCodeRequest {
     /// The new phone number to verify. Omit it to send the code to the account's current number.
     #[serde(default)]
@@ -41,14 +38,12 @@ struct OwnCodeRequest {
 }
 
 /// The status of two-factor authentication.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SecondFactorState {
     /// Whether staff need a code to sign in from a new browser.
     is_on: bool,
     /// The configuration problem that prevents sending codes, and how to fix it. Missing if codes
     /// can be sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     obstacle: Option<BilingualText>,
     /// The number of accounts without a phone number. If two-factor authentication is enabled, they
     /// must provide one at their next sign-in.
@@ -59,8 +54,7 @@ struct SecondFactorState {
 }
 
 /// A request to enable or disable two-factor authentication.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct SecondFactorSwitch {
     is_on: bool,
     /// The code from `POST /api/v1/me/codes`. It is not needed if nothing changes.
@@ -79,11 +73,8 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get the security status of the caller's account.
-#[utoipa::path(
-    get,
-    path = "/api/v1/me/security",
-    responses((status = 200, description = "The state", body = AccountSecurity))
-)]
+#[route(GET, "/api/v1/me/security")]
+#[responds(200, "The state", AccountSecurity)]
 fn show_security(call: StaffCall<Caller>) -> PendingAnswer {
     call.query(|ctx, caller| {
         let needs_code = second_factor::is_on(ctx)?;
@@ -98,11 +89,8 @@ fn show_security(call: StaffCall<Caller>) -> PendingAnswer {
 /// If two-factor authentication is enabled, a code is required to change the phone number or create
 /// a token. Operators also need a code to change that setting. Each phone number is limited to one
 /// code a minute and ten a day.
-#[utoipa::path(
-    post,
-    path = "/api/v1/me/codes",
-    responses((status = 201, description = "Sent", body = StaffCodeSent))
-)]
+#[route(POST, "/api/v1/me/codes")]
+#[responds(201, "Sent", StaffCodeSent)]
 async fn send_own_code(call: StaffCall<Caller>, body: Body<OwnCodeRequest>) -> Answer {
     let bytes = body.raw_bytes();
     if let Some(stored_reply) = call.find_stored_reply(bytes.clone()).await? {
@@ -135,12 +123,9 @@ fn state_reply(ctx: &mut Context<'_>, service: &Service) -> Result<Reply> {
 /// Get the status of two-factor authentication.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/second-factor",
-    tag = "system",
-    responses((status = 200, description = "The state", body = SecondFactorState))
-)]
+#[route(GET, "/api/v1/system/second-factor")]
+#[tag = "system"]
+#[responds(200, "The state", SecondFactorState)]
 fn show_second_factor(call: StaffCall<Caller>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, _| state_reply(ctx, &service))
@@ -150,12 +135,9 @@ fn show_second_factor(call: StaffCall<Caller>) -> PendingAnswer {
 ///
 /// This requires a code sent to the operator's own phone, so that they cannot lock themselves out.
 /// Existing sessions stay valid. Only operators may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/system/second-factor",
-    tag = "system",
-    responses((status = 200, description = "The state", body = SecondFactorState))
-)]
+#[route(PUT, "/api/v1/system/second-factor")]
+#[tag = "system"]
+#[responds(200, "The state", SecondFactorState)]
 fn switch_second_factor(call: StaffCall<Caller>, body: Body<SecondFactorSwitch>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_or_refuse(body.raw_bytes(), move |ctx, caller| {

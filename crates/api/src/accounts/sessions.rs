@@ -20,8 +20,7 @@ use yepiao_server::views::staff_codes::StaffCodeSent;
 use yepiao_store::Timestamp;
 
 /// A login name and a password.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(crate) struct SignIn {
     /// The login name. It is case-insensitive.
     #[schema(value_type = String, max_length = 100)]
@@ -46,8 +45,7 @@ pub(crate) struct SignIn {
 }
 
 /// A request for a sign-in code.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct SignInCodeRequest {
     #[schema(value_type = String, max_length = 100)]
     login: Zeroizing<String>,
@@ -77,12 +75,9 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
 /// not SMS codes are enabled.
-#[utoipa::path(
-    post,
-    path = "/api/v1/sessions",
-    operation_id = "open",
-    responses((status = 201, description = "Signed in", body = Session))
-)]
+#[route(POST, "/api/v1/sessions")]
+#[operation_id = "open"]
+#[responds(201, "Signed in", Session)]
 async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     call.check_attempt_limit()?;
     let SignIn { login, password, code, phone, remember } =
@@ -125,11 +120,8 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
 ///
 /// The code is sent to the account's phone and is valid for ten minutes. Each phone number is
 /// limited to one code a minute and ten a day.
-#[utoipa::path(
-    post,
-    path = "/api/v1/sessions/codes",
-    responses((status = 201, description = "Sent", body = StaffCodeSent))
-)]
+#[route(POST, "/api/v1/sessions/codes")]
+#[responds(201, "Sent", StaffCodeSent)]
 async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer {
     call.check_attempt_limit()?;
     let SignInCodeRequest { login, password, phone } =
@@ -156,25 +148,14 @@ async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer 
 /// Refresh the session.
 ///
 /// Returns a new access token, and a new cookie that replaces the one used.
-#[utoipa::path(
-    post,
-    path = "/api/v1/sessions/refresh",
-    operation_id = "refresh",
-    params(
-        (
-            "Yepiao-Session" = String,
-            Header,
-            description = "Always `refresh`. Pages of other sites cannot send this header"
-        ),
-        (
-            "Yepiao-Attempt" = Option<String>,
-            Header,
-            nullable = false,
-            description = "A random string. Reuse it to retry a request whose response was lost"
-        )
-    ),
-    responses((status = 201, description = "Refreshed", body = Session))
+#[route(POST, "/api/v1/sessions/refresh")]
+#[operation_id = "refresh"]
+#[header("Yepiao-Session", "Always `refresh`. Pages of other sites cannot send this header")]
+#[optional_header(
+    "Yepiao-Attempt",
+    "A random string. Reuse it to retry a request whose response was lost"
 )]
+#[responds(201, "Refreshed", Session)]
 async fn refresh_session(call: Call) -> Answer {
     if call.header("yepiao-session") != Some("refresh") {
         return Err(call.problem(Code::NoRefreshHeader.into()));
@@ -197,12 +178,9 @@ async fn refresh_session(call: Call) -> Answer {
 ///
 /// The session's tokens become invalid. If the bearer token is an API token, there is no session
 /// and the response is 404. Revoke the token instead.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/sessions/current",
-    operation_id = "close",
-    responses((status = 204, description = "Signed out"))
-)]
+#[route(DELETE, "/api/v1/sessions/current")]
+#[operation_id = "close"]
+#[responds(204, "Signed out")]
 async fn end_session(call: StaffCall<Caller>) -> Answer {
     call.write_value(|ctx, caller| Ok(session::end(ctx, caller)?)).await?;
     let mut response = HttpResponse::NoContent();

@@ -9,7 +9,7 @@ use yepiao_server::SearchQuery;
 use yepiao_server::prelude::*;
 
 /// An entry in the sign-in log.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SignInEntry {
     id: String,
     at: Rfc3339,
@@ -18,16 +18,10 @@ struct SignInEntry {
     /// More kinds may be added later.
     event: SignInEvent,
     /// The login name. Missing if it did not match any account.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     login: Option<String>,
     /// The network address.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     address: Option<String>,
     /// The beginning of the client's `User-Agent`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     client: Option<String>,
     /// Whether this sign-in started the caller's current session.
     current: bool,
@@ -63,15 +57,8 @@ fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
 /// List the sign-ins, failures and lock-outs of the caller's account.
 ///
 /// They are kept for six months.
-#[utoipa::path(
-    get,
-    path = "/api/v1/me/sign-ins",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<SignInEntry>)
-    ))
-)]
+#[route(GET, "/api/v1/me/sign-ins")]
+#[responds(200, "A page, newest first", inline(Page<SignInEntry>))]
 fn list_own_sign_ins(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let [before] = query.after_key()?;
@@ -84,11 +71,8 @@ fn list_own_sign_ins(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> 
 ///
 /// The account's other browsers are no longer trusted, so they need a code again. API tokens stay
 /// valid.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/me/other-sessions",
-    responses((status = 204, description = "Ended"))
-)]
+#[route(DELETE, "/api/v1/me/other-sessions")]
+#[responds(204, "Ended")]
 fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
     call.write(NO_BODY, |ctx, caller| {
         session::end_others(ctx, caller)?;
@@ -99,16 +83,9 @@ fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
 /// List the sign-ins, failures and lock-outs of all accounts.
 ///
 /// Use `q` to filter by exact login name. Only operators may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/sign-ins",
-    tag = "system",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<SignInEntry>)
-    ))
-)]
+#[route(GET, "/api/v1/system/sign-ins")]
+#[tag = "system"]
+#[responds(200, "A page, newest first", inline(Page<SignInEntry>))]
 fn list_sign_ins(call: StaffCall<Caller>, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let login = fields::query("q", query.q.as_deref())?;

@@ -12,10 +12,9 @@ use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{Membership, StaffRow};
 
 /// Path parameters of a staff member's role.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct RolePath {
     /// The account's id.
-    #[param(value_type = String)]
     account: AccountId,
     /// The role's name.
     role: String,
@@ -28,23 +27,21 @@ impl RolePath {
 }
 
 /// Path parameters of a staff member.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct AccountPath {
     /// The account's id.
-    #[param(value_type = String)]
     account: AccountId,
 }
 
 /// Path parameters of an invitation.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct InvitationPath {
     /// The invitation's id.
-    #[param(value_type = String)]
     invitation: InvitationId,
 }
 
 /// A staff member's account with one of their roles.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StaffMember {
     /// The account's id.
     account: String,
@@ -60,8 +57,7 @@ struct StaffMember {
 }
 
 /// A staff member's role after an update.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RoleHeld)]
+#[response(as = RoleHeld)]
 struct RoleView {
     /// The account's id.
     account: String,
@@ -71,8 +67,7 @@ struct RoleView {
 }
 
 /// An invitation to a role.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewInvitation {
     /// The role. Operators can invite a `chair` or `supervisor`. The chair can invite a `member`,
     /// `teller`, `canvasser` or `auditor`, or a `property_company` employee, who sees only the
@@ -98,16 +93,14 @@ struct NewInvitation {
 }
 
 /// The buildings assigned to a canvasser.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Assignment {
     #[schema(max_items = 200)]
     buildings: Vec<String>,
 }
 
 /// The reason for viewing somebody's phone number.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Purpose {
     /// Why the number is needed: `call`, `slips`, `meeting` or `complaint`.
     #[schema(example = "call")]
@@ -115,10 +108,9 @@ struct Purpose {
 }
 
 /// A staff member's contact data.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Contact {
     /// The phone number. Missing if the person did not provide one.
-    #[serde(skip_serializing_if = "Option::is_none")]
     phone: Option<String>,
 }
 
@@ -143,16 +135,9 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 /// List the staff.
 ///
 /// Canvassers may not use this endpoint.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/staff",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, ordered by account and role",
-        body = inline(Page<StaffMember>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/staff")]
+#[operation_id = "list"]
+#[responds(200, "A page, ordered by account and role", inline(Page<StaffMember>))]
 fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -178,13 +163,10 @@ fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 /// Assign buildings to a canvasser.
 ///
 /// Replaces the buildings assigned earlier. Only the chair may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings",
-    operation_id = "assign",
-    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
-    responses((status = 200, description = "Assigned", body = RoleView, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings")]
+#[operation_id = "assign"]
+#[header("If-Match", "The latest version, in quotation marks")]
+#[responds(200, "Assigned", RoleView, headers("ETag"))]
 fn assign_buildings(
     call: StaffCall,
     path: PathParams<RolePath>,
@@ -209,13 +191,10 @@ fn assign_buildings(
 /// Remove a role.
 ///
 /// This takes effect immediately. The caller must be allowed to grant the role.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/staff/{account}/roles/{role}",
-    operation_id = "remove",
-    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
-    responses((status = 204, description = "Removed"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/staff/{account}/roles/{role}")]
+#[operation_id = "remove"]
+#[header("If-Match", "The latest version, in quotation marks")]
+#[responds(204, "Removed")]
 fn remove_role(call: StaffCall, path: PathParams<RolePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
@@ -228,12 +207,9 @@ fn remove_role(call: StaffCall, path: PathParams<RolePath>) -> PendingAnswer {
 /// Get a staff member's phone number.
 ///
 /// The request and its purpose are recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/staff/{account}/contact",
-    operation_id = "contact",
-    responses((status = 200, description = "The phone number", body = Contact))
-)]
+#[route(POST, "/api/v1/communities/{community}/staff/{account}/contact")]
+#[operation_id = "contact"]
+#[responds(200, "The phone number", Contact)]
 fn show_phone(
     call: StaffCall,
     path: PathParams<AccountPath>,
@@ -249,12 +225,9 @@ fn show_phone(
 ///
 /// The caller must be allowed to grant every role that the account has. The account holder is
 /// notified by SMS.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/staff/{account}/reset",
-    operation_id = "reset",
-    responses((status = 201, description = "The link", body = Link))
-)]
+#[route(POST, "/api/v1/communities/{community}/staff/{account}/reset")]
+#[operation_id = "reset"]
+#[responds(201, "The link", Link)]
 async fn create_reset_link(call: StaffCall, path: PathParams<AccountPath>) -> Answer {
     let service = call.shared_service();
     let account = path.account.clone();
@@ -268,12 +241,9 @@ async fn create_reset_link(call: StaffCall, path: PathParams<AccountPath>) -> An
 ///
 /// An operator who is also the chair can accept the link with their own account through
 /// `POST /api/v1/invitations/join`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/invitations",
-    operation_id = "invite_somebody",
-    responses((status = 201, description = "The link", body = Link))
-)]
+#[route(POST, "/api/v1/communities/{community}/invitations")]
+#[operation_id = "invite_somebody"]
+#[responds(201, "The link", Link)]
 fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -294,12 +264,9 @@ fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswe
 }
 
 /// List invitations, without their links.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/invitations",
-    operation_id = "invitations",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
-)]
+#[route(GET, "/api/v1/communities/{community}/invitations")]
+#[operation_id = "invitations"]
+#[responds(200, "A page, oldest first", inline(Page<Invitation>))]
 fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -318,12 +285,9 @@ fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAns
 }
 
 /// Withdraw an unused invitation.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/invitations/{invitation}",
-    operation_id = "withdraw",
-    responses((status = 204, description = "Withdrawn"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/invitations/{invitation}")]
+#[operation_id = "withdraw"]
+#[responds(204, "Withdrawn")]
 fn withdraw_invitation(call: StaffCall, path: PathParams<InvitationPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         invite::withdraw(ctx, access, &path.invitation)?;

@@ -14,16 +14,14 @@ use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
 
 /// Path parameters of a token.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TokenPath {
     /// The token's id.
-    #[param(value_type = String)]
     token: ProgramTokenId,
 }
 
 /// A request to create a token, with the account holder's credentials.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewProgramToken {
     /// The name of the API client that will use the token.
     #[schema(min_length = 1, max_length = 40)]
@@ -52,7 +50,7 @@ struct NewProgramToken {
 }
 
 /// A new token. It cannot be shown again.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CreatedProgramToken {
     id: String,
     /// The token. Send it in the header `Authorization: Bearer TOKEN`.
@@ -60,7 +58,7 @@ struct CreatedProgramToken {
 }
 
 /// A valid token.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ProgramToken {
     id: String,
     /// The name of the API client that uses the token.
@@ -69,22 +67,17 @@ struct ProgramToken {
     login: String,
     created_at: Rfc3339,
     /// When the token was last used, to within an hour. Missing if it has never been used.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     used_at: Option<Rfc3339>,
     /// Whether the token is limited to the operations that accept read-only tokens.
     #[schema(required = false)]
     read_only: bool,
     /// The parts of the API to which the token is limited. Missing if it has no such limit.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     scopes: Vec<Scope>,
     /// Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
     #[schema(required = false)]
     sign_in_only: bool,
     /// Missing if the token never expires.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     expires_at: Option<Rfc3339>,
 }
 
@@ -129,11 +122,8 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 ///
 /// The token is shown once. If the response is lost, repeat the request with the same password and
 /// `Idempotency-Key`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/me/tokens",
-    responses((status = 201, description = "The token", body = CreatedProgramToken))
-)]
+#[route(POST, "/api/v1/me/tokens")]
+#[responds(201, "The token", CreatedProgramToken)]
 async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> Answer {
     let login = begin_reauthentication(&call).await?;
     let NewProgramToken { name, password, code, read_only, scopes, expires_at } =
@@ -188,15 +178,8 @@ fn identify_request(input: &NewToken) -> Bytes {
 }
 
 /// List the valid tokens of the caller's account.
-#[utoipa::path(
-    get,
-    path = "/api/v1/me/tokens",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<ProgramToken>)
-    ))
-)]
+#[route(GET, "/api/v1/me/tokens")]
+#[responds(200, "A page, oldest first", inline(Page<ProgramToken>))]
 fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let [after] = query.after_key()?;
@@ -206,16 +189,9 @@ fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pe
 }
 
 /// List the valid tokens of all accounts.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/tokens",
-    tag = "system",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<ProgramToken>)
-    ))
-)]
+#[route(GET, "/api/v1/system/tokens")]
+#[tag = "system"]
+#[responds(200, "A page, oldest first", inline(Page<ProgramToken>))]
 fn list_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let [after] = query.after_key()?;
@@ -228,11 +204,8 @@ fn list_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pendin
 ///
 /// Sessions that were started with the token end immediately. Users may revoke their own tokens,
 /// and operators may revoke any token.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/tokens/{token}",
-    responses((status = 204, description = "Revoked"))
-)]
+#[route(DELETE, "/api/v1/tokens/{token}")]
+#[responds(204, "Revoked")]
 fn revoke_token(call: StaffCall<Caller>, path: PathParams<TokenPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, caller| {
         program_tokens::revoke(ctx, caller, &path.token)?;

@@ -5,7 +5,7 @@ use yepiao_server::Callers;
 use yepiao_server::prelude::*;
 
 /// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AccountWarnings {
     /// Staff other than the caller who viewed phone numbers 30 times within 24 hours during the
     /// last seven days.
@@ -15,7 +15,7 @@ struct AccountWarnings {
 }
 
 /// A staff member who viewed an unusual amount of personal data.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ManyLooks {
     name: String,
     /// The number of times they viewed personal data in the last seven days.
@@ -33,11 +33,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// List accounts with frequent access to personal data or an expired term.
 ///
 /// Only supervisors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/account-warnings",
-    responses((status = 200, description = "The accounts", body = AccountWarnings))
-)]
+#[route(GET, "/api/v1/communities/{community}/account-warnings")]
+#[responds(200, "The accounts", AccountWarnings)]
 fn show_account_warnings(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;

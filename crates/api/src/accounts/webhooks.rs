@@ -1,10 +1,9 @@
 //! The webhooks of a community, which only the operator manages.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::webhooks::{self, ListedWebhook};
 use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::parse_webhook_url;
+use yepiao_server::prelude::{path_params, request, response, route};
 use yepiao_server::{
     Access, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Rfc3339,
     Router, StaffCall, add_routes, to_rfc3339,
@@ -13,16 +12,14 @@ use yepiao_store::ids::WebhookId;
 use zeroize::Zeroizing;
 
 /// Path parameters of a webhook.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct WebhookPath {
     /// The webhook's id.
-    #[param(value_type = String)]
     webhook: WebhookId,
 }
 
 /// A request to create a webhook.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewWebhook {
     /// Where to post events. It must use HTTPS, unless its host is `localhost`, `127.0.0.1` or a
     /// container's name.
@@ -31,7 +28,7 @@ struct NewWebhook {
 }
 
 /// A new webhook.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CreatedWebhook {
     id: String,
     /// The receiver checks signatures with this secret, which begins with `whsec_`. It cannot be
@@ -40,7 +37,7 @@ struct CreatedWebhook {
 }
 
 /// A webhook and the state of its deliveries.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Webhook {
     id: String,
     /// The URL's scheme, host and port. The rest is not shown, because it may hold a secret.
@@ -49,21 +46,17 @@ struct Webhook {
     /// The number of events that have not been delivered yet.
     waiting: i64,
     /// Missing unless the last attempt failed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     failure: Option<WebhookFailure>,
 }
 
 /// The failed attempts since the last delivery.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct WebhookFailure {
     /// Why the last attempt failed, such as `HTTP 503`.
     cause: String,
     since: Rfc3339,
     attempts: i64,
     /// Missing if the receiver has stopped the webhook by answering 410.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     retry_at: Option<Rfc3339>,
 }
 
@@ -103,11 +96,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// The secret is shown once. If the response is lost, repeat the request with the same
 /// `Idempotency-Key`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/webhooks",
-    responses((status = 201, description = "The webhook and its secret", body = CreatedWebhook))
-)]
+#[route(POST, "/api/v1/communities/{community}/webhooks")]
+#[responds(201, "The webhook and its secret", CreatedWebhook)]
 fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let url = parse_webhook_url(&body.read()?.url)?;
@@ -118,11 +108,8 @@ fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
 }
 
 /// List a community's webhooks.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/webhooks",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Webhook>)))
-)]
+#[route(GET, "/api/v1/communities/{community}/webhooks")]
+#[responds(200, "A page, oldest first", inline(Page<Webhook>))]
 fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let [after] = query.after_key()?;
@@ -138,11 +125,8 @@ fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswe
 ///
 /// This also restarts a webhook whose receiver answered 410. Delivery continues with the event that
 /// failed.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/webhooks/{webhook}/retry",
-    responses((status = 204, description = "The next attempt is due"))
-)]
+#[route(POST, "/api/v1/communities/{community}/webhooks/{webhook}/retry")]
+#[responds(204, "The next attempt is due")]
 fn retry_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         webhooks::retry(ctx, access, &path.webhook)?;
@@ -153,11 +137,8 @@ fn retry_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswe
 /// Delete a webhook.
 ///
 /// Events that it has not delivered remain in the feed.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/webhooks/{webhook}",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/webhooks/{webhook}")]
+#[responds(204, "Deleted")]
 fn delete_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         webhooks::delete(ctx, access, &path.webhook)?;

@@ -12,7 +12,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a duty.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct DutyPath {
     /// The kind of duty: the field `duty` in `/api/v1/work`.
     duty: String,
@@ -24,11 +24,8 @@ struct DutyPath {
 ///
 /// The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
 /// lists, and each marks only its own.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    responses((status = 204, description = "Marked as done"))
-)]
+#[route(PUT, "/api/v1/communities/{community}/duties/{duty}/{subject}/tick")]
+#[responds(204, "Marked as done")]
 fn tick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         duties::tick_duty(ctx, access, &path.duty, &path.subject)?;
@@ -37,11 +34,8 @@ fn tick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
 }
 
 /// Mark a duty as not done.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    responses((status = 204, description = "The duty is open again"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/duties/{duty}/{subject}/tick")]
+#[responds(204, "The duty is open again")]
 fn untick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         duties::untick_duty(ctx, access, &path.duty, &path.subject)?;

@@ -21,26 +21,23 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a take-down.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TakeDownPath {
     /// The take-down's id.
-    #[param(value_type = String)]
     take_down: TakeDownId,
 }
 
 /// Path parameters of an attachment that was taken down.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TakenDownFilePath {
     /// The take-down's id.
-    #[param(value_type = String)]
     take_down: TakeDownId,
     /// SHA-256 of the file.
     sha256: String,
 }
 
 /// A request to take a public text down.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTakeDown {
     /// `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a
     /// reply to an issue.
@@ -64,7 +61,7 @@ struct NewTakeDown {
 }
 
 /// The result of a take-down.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TakeDownDone {
     /// The attachments that are still accessible because another entry, list or poll also uses
     /// them.
@@ -72,7 +69,7 @@ struct TakeDownDone {
 }
 
 /// A take-down, without the text.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TakeDownItem {
     id: String,
     subject: Subject,
@@ -81,19 +78,13 @@ struct TakeDownItem {
     /// The subject's public title or summary. Empty for an entry whose text was taken down.
     title: String,
     /// The number of an entry or an issue.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     number: Option<i64>,
     /// The kind of an entry.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     kind: Option<EntryKind>,
     /// The number of a comment, or the position of a reply. 0 for the subject itself.
     part: i64,
     mark: TakeDownMark,
     /// When the copy is erased, unless erasure is on hold. Missing if there is no copy.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     erase_at: Option<Rfc3339>,
 }
 
@@ -117,7 +108,7 @@ impl TakeDownItem {
 }
 
 /// The text that undoing a take-down would restore.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TextToPutBack {
     title: String,
     text: String,
@@ -125,14 +116,12 @@ struct TextToPutBack {
 }
 
 /// A text as it was before it was taken down.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TakenDownText {
     title: String,
     text: String,
     annexes: Vec<Annex>,
     /// For an entry of the board, the JSON whose SHA-256 is the entry's `digest`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     frozen: Option<String>,
     /// The name of the person who took it down.
     taken_by: String,
@@ -143,7 +132,7 @@ struct TakenDownText {
 }
 
 /// Somebody who has read a copy.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TakenDownReader {
     name: String,
     /// When they last read it.
@@ -159,11 +148,8 @@ struct TakenDownReader {
 /// The chair, members, supervisors and the operator may do this. A petition's text, a list's title
 /// and a notice about the committee's members need a supervisor or operator who is not on the
 /// committee.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/take-downs",
-    responses((status = 200, description = "Taken down", body = TakeDownDone))
-)]
+#[route(POST, "/api/v1/communities/{community}/take-downs")]
+#[responds(200, "Taken down", TakeDownDone)]
 fn take_text_down(call: StaffCall, body: Body<NewTakeDown>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let NewTakeDown { subject, id, number, scope, ground, reason } = body.read()?;
@@ -190,11 +176,8 @@ fn take_text_down(call: StaffCall, body: Body<NewTakeDown>) -> PendingAnswer {
 ///
 /// If a text has several take-downs, undo the newest first, or the status is `409`. Once the copy
 /// is erased, the status is `410`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/take-downs/{take_down}/undo",
-    responses((status = 204, description = "Restored"))
-)]
+#[route(POST, "/api/v1/communities/{community}/take-downs/{take_down}/undo")]
+#[responds(204, "Restored")]
 fn undo_take_down(call: StaffCall, path: PathParams<TakeDownPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         undo::undo(ctx, access, &path.take_down)?;
@@ -206,11 +189,8 @@ fn undo_take_down(call: StaffCall, path: PathParams<TakeDownPath>) -> PendingAns
 ///
 /// The same restrictions apply as for undoing the take-down. If it is already undone, the status is
 /// `409`. The access is recorded with the copy and, except for petitions, in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/take-downs/{take_down}/text",
-    responses((status = 200, description = "The text", body = TextToPutBack))
-)]
+#[route(GET, "/api/v1/communities/{community}/take-downs/{take_down}/text")]
+#[responds(200, "The text", TextToPutBack)]
 async fn read_text_to_put_back(call: StaffCall, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_value(move |ctx, access| {
         let Original { title, text, annexes, .. } =
@@ -221,15 +201,8 @@ async fn read_text_to_put_back(call: StaffCall, path: PathParams<TakeDownPath>) 
 }
 
 /// List take-downs, as a supervisor.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/take-downs",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<TakeDownItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/take-downs")]
+#[responds(200, "A page, newest first", inline(Page<TakeDownItem>))]
 fn list_take_downs(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = query.fetch_limit()?;
@@ -251,11 +224,8 @@ fn list_take_downs(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAns
 ///
 /// The access is recorded with the copy, and in the audit log unless the text is a petition's. Once
 /// the copy is erased, the status is `410`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/take-downs/{take_down}",
-    responses((status = 200, description = "The copy", body = TakenDownText))
-)]
+#[route(GET, "/api/v1/communities/{community}/take-downs/{take_down}")]
+#[responds(200, "The copy", TakenDownText)]
 async fn read_taken_down_text(call: StaffCall, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_value(move |ctx, access| {
         let (row, RetainedCopy { original, reason, readers: readings }) =
@@ -294,15 +264,8 @@ async fn read_taken_down_text(call: StaffCall, path: PathParams<TakeDownPath>) -
 /// Download an attachment that was taken down, as a supervisor.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/take-downs/{take_down}/annexes/{sha256}",
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/take-downs/{take_down}/annexes/{sha256}")]
+#[responds(200, "The file", "image/jpeg", "application/pdf")]
 async fn download_taken_down_file(call: StaffCall, path: PathParams<TakenDownFilePath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         Ok(copies::load_file_and_log_access(ctx, access, &path.take_down, &path.sha256)?)

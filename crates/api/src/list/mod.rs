@@ -112,18 +112,14 @@ pub(crate) fn label_cell(labels: &[(&str, Text)], code: &str) -> Cell {
 }
 
 /// One page of a list for staff.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(crate) struct ListPage<T> {
     /// The items, in the requested order.
     pub(crate) items: Vec<T>,
     /// The `cursor` for the next page; use it with the same filter and order. Missing on the last
     /// page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub(crate) next: Option<String>,
     /// The total number of matching rows, if `count=true` was sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub(crate) count: Option<usize>,
 }
 

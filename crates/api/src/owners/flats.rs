@@ -5,8 +5,7 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::rolls::Address;
 
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct FlatsQuery {
     /// A value from `buildings`, spelled exactly the same. Use an empty string for units that have
@@ -15,8 +14,7 @@ struct FlatsQuery {
 }
 
 /// Addresses on the newest roll, without any information about the owners.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EstateFlats)]
+#[response(as = EstateFlats)]
 struct CommunityFlats {
     /// The building names. Empty if there is no roll.
     buildings: Vec<String>,
@@ -31,11 +29,8 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// List a community's buildings and the units in one building.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/flats",
-    responses((status = 200, description = "The addresses", body = CommunityFlats))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/flats")]
+#[responds(200, "The addresses", CommunityFlats)]
 fn list_flats(
     call: Call,
     path: PathParams<CommunityPath>,

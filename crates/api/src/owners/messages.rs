@@ -85,20 +85,17 @@ impl ListRow for message::Message {
 }
 
 /// Delivery reports.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(crate) struct Reports {
     #[schema(min_items = 1, max_items = 200)]
     reports: Vec<DeliveryReport>,
 }
 
 /// The delivery report for one message.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = OneReport)]
+#[request(as = OneReport)]
 struct DeliveryReport {
     /// The message's id.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     id: MessageId,
     state: DeliveryState,
 }
@@ -124,16 +121,9 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// Only the preparatory group, supervisors and operators may do this. Verification codes are not
 /// listed, because they could reveal who is voting.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/messages",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<Message>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/messages")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(ListPage<Message>))]
 fn list_messages(
     call: StaffCall,
     query: QueryParams<ListQuery<message::Message>>,
@@ -150,12 +140,9 @@ fn list_messages(
 ///
 /// Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
 /// hour. Only the chair and operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/messages/trial",
-    operation_id = "try_out",
-    responses((status = 202, description = "Queued", body = Message))
-)]
+#[route(POST, "/api/v1/communities/{community}/messages/trial")]
+#[operation_id = "try_out"]
+#[responds(202, "Queued", Message)]
 fn send_trial(call: StaffCall) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         reply::json(202, &Message::from(messages::send_test_message(ctx, access)?))
@@ -167,21 +154,12 @@ fn send_trial(call: StaffCall) -> PendingAnswer {
 /// The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of
 /// `yepiao/gateway/v1|report|SECONDS|BODY`, with a key that the gateway shares with this service.
 /// It is safe to send a report twice.
-#[utoipa::path(
-    post,
-    path = "/api/v1/messages/reports",
-    operation_id = "report",
-    params(
-        (
-            "Yepiao-Timestamp" = i64,
-            Header,
-            description = "Seconds since 1970; at most five minutes off"
-        ),
-        ("Yepiao-Key" = String, Header, description = "Name of the key"),
-        ("Yepiao-Signature" = String, Header, description = "The signature")
-    ),
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/messages/reports")]
+#[operation_id = "report"]
+#[header("Yepiao-Timestamp", "Seconds since 1970; at most five minutes off", i64)]
+#[header("Yepiao-Key", "Name of the key")]
+#[header("Yepiao-Signature", "The signature")]
+#[responds(204, "Recorded")]
 async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
     let bytes = body.try_bytes().map_err(|code| call.problem(code.into()))?;
     let report = SignedRequest::new(|name| call.header(name), &bytes);

@@ -14,8 +14,7 @@ use yepiao_server::views::rolls::{Address, Unit};
 use yepiao_server::views::sms::SmsUnavailable;
 
 /// Flat and name of an owner who requests a code.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerCodeRequest {
     unit: Unit,
     /// The name as written on the roll.
@@ -24,8 +23,7 @@ struct OwnerCodeRequest {
 }
 
 /// Flat and name of an owner who requests another code.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerResendRequest {
     unit: Unit,
     /// The name as written on the roll.
@@ -38,7 +36,7 @@ struct OwnerResendRequest {
 
 /// The reply to a request for a code. It does not reveal whether the roll has a phone number for
 /// this person.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnerCodeSent {
     /// Identifies this request. Send it back together with the code.
     #[schema(value_type = String)]
@@ -48,11 +46,7 @@ struct OwnerCodeSent {
     again_at: Rfc3339,
     /// When to try again, if no code was sent because the phone number has reached its limit.
     /// Present only if the `yepiao_owner` cookie remembers this owner.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     limited_until: Option<Rfc3339>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
 }
 
@@ -70,8 +64,7 @@ impl OwnerCodeSent {
 }
 
 /// An owner's flat and name, with the code that they received.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerProof {
     unit: Unit,
     /// The name as written on the roll.
@@ -89,7 +82,7 @@ struct OwnerProof {
 }
 
 /// A short-lived token that authenticates an owner on the community page.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnerPass {
     /// Send this value in the header `Yepiao-Secret`.
     #[schema(value_type = String)]
@@ -102,8 +95,6 @@ struct OwnerPass {
     /// The flat that the owner signed in with, as written on the roll.
     unit: Address,
     /// The in-person check with which the owner signed in, if they did not use a code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     check: Option<AdvanceCheck>,
 }
 
@@ -136,19 +127,15 @@ enum SignInEnd {
 }
 
 /// A remembered owner who must sign in with a new code.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct EndedSignIn {
     id: String,
     name: String,
     unit: Address,
     reason: SignInEnd,
     /// When the number was last changed. Present only if `reason` is `number_changed`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     changed_at: Option<Rfc3339>,
     /// The in-person check with which the owner signed in, if they did not use a code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     check: Option<AdvanceCheck>,
 }
 
@@ -177,15 +164,14 @@ impl EndedSignIn {
 }
 
 /// The owners stored in a browser's cookie (at most four), newest first.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RememberedOwners {
     owners: Vec<OwnerPass>,
     ended: Vec<EndedSignIn>,
 }
 
 /// A request to sign out.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerSignOut {
     /// The `id` of the owner to sign out of this browser. If omitted, all owners are signed out of
     /// it.
@@ -211,11 +197,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// The code is sent to the owner's phone number on the roll. Former owners of the flat can also get
 /// a code, so that they can see their past responses. The reply does not reveal whether there is
 /// such a number. A browser that remembers the owner has a separate rate limit.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/code",
-    responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/code")]
+#[responds(202, "The code's id and limits", OwnerCodeSent)]
 async fn request_owner_code(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -242,11 +225,8 @@ async fn request_owner_code(
 /// Resend an owner's SMS code.
 ///
 /// This is possible only once, and at least a minute after the first request.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/code/again",
-    responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/code/again")]
+#[responds(202, "The code's id and limits", OwnerCodeSent)]
 async fn request_owner_code_again(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -275,11 +255,8 @@ async fn request_owner_code_again(
 ///
 /// The pass is valid for one hour, and only in this community. It is revoked if staff change the
 /// owner's phone number. If `remember` is true, the reply also sets the `yepiao_owner` cookie.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/pass",
-    responses((status = 201, description = "The pass", body = OwnerPass))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/pass")]
+#[responds(201, "The pass", OwnerPass)]
 async fn create_owner_pass(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -311,11 +288,8 @@ async fn create_owner_pass(
 ///
 /// Such a pass is valid for an hour. Routes that need a fresh code refuse it with
 /// `owner_code_needed`. Without a cookie, both lists are empty.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/owner/resume",
-    responses((status = 200, description = "The passes", body = RememberedOwners))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/owner/resume")]
+#[responds(200, "The passes", RememberedOwners)]
 fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_owner(&call);
     call.query_anonymous(move |ctx| {
@@ -336,17 +310,9 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
 }
 
 /// Sign an owner out of this browser or out of all browsers.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/leave",
-    params((
-        "Yepiao-Secret" = Option<String>,
-        Header,
-        nullable = false,
-        description = "The owner's pass, for `everywhere`"
-    )),
-    responses((status = 204, description = "Signed out"))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/leave")]
+#[optional_header("Yepiao-Secret", "The owner's pass, for `everywhere`")]
+#[responds(204, "Signed out")]
 async fn sign_owner_out(
     call: Call,
     path: PathParams<CommunityPath>,

@@ -6,7 +6,7 @@ use yepiao_server::prelude::*;
 
 /// The kinds of one-time codes that are affected by an outage. Codes can still be requested, and
 /// are sent if the outage ends within ten minutes.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SmsState {
     /// Whether voting codes are affected.
     voting_codes_out: bool,
@@ -26,11 +26,8 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Check for an SMS outage.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/sms",
-    responses((status = 200, description = "The state of the service's SMS", body = SmsState))
-)]
+#[route(GET, "/api/v1/public/sms")]
+#[responds(200, "The state of the service's SMS", SmsState)]
 fn show_sms_state(call: Call) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {

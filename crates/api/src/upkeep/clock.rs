@@ -28,8 +28,7 @@ struct ClockState {
 }
 
 /// A time that a person has checked.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ClockConfirmation {
     /// The current time. It must be within ten minutes of the service's clock.
     #[schema(format = DateTime)]
@@ -47,11 +46,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// The service asks after its clock has jumped in either direction. `yepiao desktop`
 /// also asks if a deadline passed while it was stopped. Restarting does not end the doubt.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/clock",
-    responses((status = 200, description = "The state of the clock", body = ClockState))
-)]
+#[route(GET, "/api/v1/system/clock")]
+#[responds(200, "The state of the clock", ClockState)]
 fn show_clock(call: StaffCall<Caller>) -> PendingAnswer {
     call.query(|ctx, caller| {
         let jump = clock::find_jump(ctx)?;
@@ -75,11 +71,8 @@ fn show_clock(call: StaffCall<Caller>) -> PendingAnswer {
 /// service without a public address, other staff may confirm a gap of up to eight days.
 ///
 /// Confirming a time before the end of a poll that has already closed adds a warning to its result.
-#[utoipa::path(
-    post,
-    path = "/api/v1/system/clock/confirm",
-    responses((status = 204, description = "The clock is trusted"))
-)]
+#[route(POST, "/api/v1/system/clock/confirm")]
+#[responds(204, "The clock is trusted")]
 fn confirm_clock(call: StaffCall<Caller>, body: Body<ClockConfirmation>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         if !clock_check::may_confirm(ctx, caller)? {

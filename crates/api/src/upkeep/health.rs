@@ -10,7 +10,7 @@ use yepiao_store as store;
 use yepiao_store::Timestamp;
 
 /// The service's state.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Health {
     /// Always `up`.
     status: &'static str,
@@ -25,12 +25,9 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Check that the process responds.
-#[utoipa::path(
-    get,
-    path = "/health/live",
-    operation_id = "live",
-    responses((status = 200, description = "The service is running", body = Health))
-)]
+#[route(GET, "/health/live")]
+#[operation_id = "live"]
+#[responds(200, "The service is running", Health)]
 async fn check_live(_call: Call) -> Answer {
     Ok(HttpResponse::Ok().json(Health { status: "up" }))
 }
@@ -40,12 +37,9 @@ async fn check_live(_call: Call) -> Answer {
 ///
 /// If the database is empty but backups of another database exist, the service assumes data loss
 /// and reports that it is not ready.
-#[utoipa::path(
-    get,
-    path = "/health/ready",
-    operation_id = "ready",
-    responses((status = 200, description = "Requests can be served", body = Health))
-)]
+#[route(GET, "/health/ready")]
+#[operation_id = "ready"]
+#[responds(200, "Requests can be served", Health)]
 async fn check_ready(call: Call) -> Answer {
     let service = call.shared_service();
     let is_ready = call.query_anonymous_value(move |ctx| match store::pending_names(ctx.conn) {
@@ -84,17 +78,9 @@ async fn check_ready(call: Call) -> Answer {
 /// Get Prometheus metrics.
 ///
 /// The reverse proxy should not expose the metrics to the public.
-#[utoipa::path(
-    get,
-    path = "/metrics",
-    operation_id = "metrics",
-    responses((
-        status = 200,
-        description = "The metrics in Prometheus text format",
-        body = String,
-        content_type = "text/plain"
-    ))
-)]
+#[route(GET, "/metrics")]
+#[operation_id = "metrics"]
+#[responds(200, "The metrics in Prometheus text format", "text/plain")]
 async fn show_metrics(call: Call) -> Answer {
     let service = call.shared_service();
     let text = call.wait_for(move || render_metrics(&service)).await?;

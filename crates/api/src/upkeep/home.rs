@@ -18,15 +18,11 @@ use yepiao_server::views::rolls::Address;
 
 /// An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
 /// or have signed or opened a petition.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnerHome {
     /// The owner's masked number. Missing if the roll has none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone: Option<String>,
     /// When the phone number was last changed or added after the community's first roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone_changed_at: Option<Rfc3339>,
     /// The owner's units on the newest roll. If the roll has no ID number for the owner, or they
     /// used a co-owner's phone, only the unit that they signed in with is listed.
@@ -37,7 +33,6 @@ struct OwnerHome {
     /// The ballots in the owner's name that staff voided or replaced, until the result is final.
     /// Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     ballot_notes: Vec<HomeBallotNote>,
     /// The lists that the owner can respond to now, and those with a response for their flats. Only
     /// the 20 newest ended lists are searched.
@@ -72,7 +67,7 @@ impl From<Home> for OwnerHome {
 }
 
 /// Tells an owner that staff voided or replaced a ballot in their name.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomeBallotNote {
     /// The poll's id.
     poll: String,
@@ -89,7 +84,7 @@ impl From<BallotNote> for HomeBallotNote {
 }
 
 /// One of an owner's units.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomeUnit {
     address: Address,
     purpose: UnitUse,
@@ -106,7 +101,7 @@ impl From<home::HomeUnit> for HomeUnit {
 }
 
 /// A list and the owner's response to it.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomeList {
     id: String,
     title: String,
@@ -115,8 +110,6 @@ struct HomeList {
     takes_lines: bool,
     /// Whether the flats have co-owners, who may have given the response.
     shared: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     response: Option<HomeResponse>,
 }
 
@@ -137,7 +130,7 @@ impl From<home::HomeList> for HomeList {
 }
 
 /// A summary of the latest response for an owner's flats.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomeResponse {
     at: Rfc3339,
     /// Whether staff entered it.
@@ -180,12 +173,9 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get your flats, pending actions and past activity, as an owner.
 ///
 /// A pass from a remembered sign-in is sufficient. Former owners of the flat are refused.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/owner/home",
-    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "The owner's page", body = OwnerHome))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/owner/home")]
+#[header("Yepiao-Secret", "The owner's pass")]
+#[responds(200, "The owner's page", OwnerHome)]
 fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let secret = call.secret();
     call.query_anonymous(move |ctx| {
@@ -201,12 +191,9 @@ fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 /// was made with the number. Polls and
 /// petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
 /// restores it. Nothing happens if the roll has no number for this owner.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/public/communities/{community}/owner/phone",
-    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 204, description = "The roll has no mobile number of this owner"))
-)]
+#[route(DELETE, "/api/v1/public/communities/{community}/owner/phone")]
+#[header("Yepiao-Secret", "The owner's pass")]
+#[responds(204, "The roll has no mobile number of this owner")]
 async fn remove_owner_phone(call: Call, path: PathParams<CommunityPath>) -> Answer {
     let secret = call.secret();
     let removed = call.write_anonymous_value(move |ctx| {

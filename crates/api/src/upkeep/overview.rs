@@ -24,7 +24,7 @@ use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_l
 const MAX_COMMUNITIES_FOR_DEFAULT_FIGURES: i64 = 200;
 
 /// The status of one community in an office's overview.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OverviewRow {
     /// The community's id.
     community: String,
@@ -32,14 +32,10 @@ struct OverviewRow {
     /// The name of the community's subdistrict office.
     street: String,
     /// The number of owners on the newest roll. Missing if there is no roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     owners: Option<u64>,
     has_chair: bool,
     /// The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
     /// their phone number and logs the access.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     chair: Option<String>,
     /// Whether a chair has a valid invitation but has not joined yet. False if the community has a
     /// chair.
@@ -48,12 +44,9 @@ struct OverviewRow {
     has_petition: bool,
     /// Whether a committee change is awaiting a supervisor's confirmation. Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     has_term_proposal: bool,
     /// The poll that is open for voting, or else the newest active poll. A poll is active until it
     /// is filed or cancelled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<OverviewPoll>,
     /// The other active polls: open polls first, then newest first.
     other_polls: Vec<OverviewPoll>,
@@ -62,22 +55,15 @@ struct OverviewRow {
     /// The number of unanswered objections in the active polls.
     objections: i64,
     /// The id of the oldest active poll that has an unanswered objection.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     objected_poll: Option<String>,
     /// The next deadline that is not overdue.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next: Option<OverviewDate>,
     /// The overdue deadlines, earliest first.
     overdue: Vec<OverviewDate>,
     /// The last day of the committee's term. Missing if no committee is recorded.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     term_ends_on: Option<String>,
     /// Why the committee cannot work normally, if so. The community then needs attention.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     committee_problem: Option<CommitteeProblem>,
     /// The community's main tasks, most urgent first. They cover legal duties, anything that blocks
     /// a poll's opening or result, objections, issues, and a missing chair or roll. For the full
@@ -86,7 +72,7 @@ struct OverviewRow {
 }
 
 /// A poll in the overview.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OverviewPoll {
     id: String,
     title: String,
@@ -96,20 +82,15 @@ struct OverviewPoll {
     stages: usize,
     /// Whether the count has left every question undecided.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     decided_nothing: bool,
     /// The number and floor area of the owners who have voted. Missing until voting starts.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     took_part: Option<PeopleAndArea>,
     /// The number and floor area of the owners who may vote. Missing until voting starts.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entitled: Option<PeopleAndArea>,
 }
 
 /// A deadline, or the date of a scheduled event.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OverviewDate {
     /// One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`,
     /// `publication_ends` or `term_proposal`. `publication_ends` is the earliest possible date: the
@@ -119,14 +100,11 @@ struct OverviewDate {
     #[schema(format = Date)]
     day: String,
     /// The id of the related poll. It can differ from the row's `poll`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
 }
 
 /// Query parameters of the summary.
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct SummaryQuery {
     /// Whether to compute `figures` even if the office has more than 200 communities.
@@ -136,17 +114,15 @@ struct SummaryQuery {
 }
 
 /// Statistics of an office's communities.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OverviewSummary {
     estates: i64,
     /// Missing for more than 200 communities, unless `complete=true` was sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     figures: Option<OverviewFigures>,
 }
 
 /// Totals for all communities of an office.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OverviewFigures {
     owners: u64,
     /// The number of polls that are neither filed nor cancelled.
@@ -405,15 +381,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// Only staff of the office or of its district may do this. `q` searches the community's name and
 /// address. The time for a default page does not depend on the number of communities. Filtering by
 /// state, sorting in another order or requesting a count loads all communities, and is slower.
-#[utoipa::path(
-    get,
-    path = "/api/v1/offices/{office}/overview",
-    responses((
-        status = 200,
-        description = "A page of communities",
-        body = inline(ListPage<OverviewRow>)
-    ))
-)]
+#[route(GET, "/api/v1/offices/{office}/overview")]
+#[responds(200, "A page of communities", inline(ListPage<OverviewRow>))]
 fn list_overview(
     call: StaffCall<OfficeAccess>,
     query: QueryParams<ListQuery<CommunityOverview>>,
@@ -428,11 +397,8 @@ fn list_overview(
 /// Get statistics of an office's communities.
 ///
 /// Only staff of the office or of its district may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/offices/{office}/summary",
-    responses((status = 200, description = "The statistics", body = OverviewSummary))
-)]
+#[route(GET, "/api/v1/offices/{office}/summary")]
+#[responds(200, "The statistics", OverviewSummary)]
 fn show_summary(call: StaffCall<OfficeAccess>, query: QueryParams<SummaryQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let community_count = offices::count_communities(ctx, access)?;

@@ -9,14 +9,12 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_store::upkeep::erasure::Kind as ErasureKind;
 
 /// How long a community's personal data is kept, and what will be erased next.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DataRetention {
     /// All kinds of personal data that the service keeps.
     kinds: Vec<PersonalDataKind>,
     /// The erasures that are due within 30 days, earliest first.
     upcoming: Vec<UpcomingErasure>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     hold: Option<ErasureHold>,
     /// Whether the caller is a supervisor who is not on the committee. If so, only a supervisor can
     /// lift a hold that the caller places.
@@ -24,7 +22,7 @@ struct DataRetention {
 }
 
 /// A kind of personal data: why it is kept, who sees it, and until when.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PersonalDataKind {
     what: BilingualText,
     why: BilingualText,
@@ -45,22 +43,16 @@ impl From<&DataKind> for PersonalDataKind {
 
 /// A scheduled erasure, either of one poll's personal data or of several items that have the same
 /// `kind`.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct UpcomingErasure {
     /// The kind of data to erase. `roll` means the older versions of the roll.
     kind: ErasureKind,
     /// The poll's id.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// The poll's title.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     title: Option<String>,
     /// Present, and true, if the lists are petitions. Only supervisors who are not on the committee
     /// get such an entry.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     of_petitions: Option<bool>,
     count: i64,
     /// When the first item will be erased.
@@ -82,7 +74,7 @@ impl From<ScheduledErasure> for UpcomingErasure {
 }
 
 /// A legal hold: nothing is erased while a dispute is open.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ErasureHold {
     #[schema(value_type = String)]
     reason: Zeroizing<String>,
@@ -99,8 +91,7 @@ impl From<Hold> for ErasureHold {
 }
 
 /// The reason for putting erasure on hold.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewErasureHold {
     /// A description of the lawsuit or complaint. Only staff can see it.
     #[schema(value_type = String, min_length = 1, max_length = 500)]
@@ -118,15 +109,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get the retention periods of personal data and the upcoming erasures.
 ///
 /// Only the preparatory group and supervisors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/retention",
-    responses((
-        status = 200,
-        description = "The retention periods, upcoming erasures and any hold",
-        body = DataRetention
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/retention")]
+#[responds(200, "The retention periods, upcoming erasures and any hold", DataRetention)]
 fn show_retention(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let upcoming_erasures = erasure::list_upcoming_erasures(ctx, access)?
@@ -148,11 +132,8 @@ fn show_retention(call: StaffCall) -> PendingAnswer {
 /// The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
 /// during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
 /// exists; the chair cannot replace a supervisor's hold.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/retention/hold",
-    responses((status = 204, description = "Erasure is on hold"))
-)]
+#[route(POST, "/api/v1/communities/{community}/retention/hold")]
+#[responds(204, "Erasure is on hold")]
 fn place_hold(call: StaffCall, body: Body<NewErasureHold>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         hold::place_hold(ctx, access, &body.read()?.reason)?;
@@ -164,11 +145,8 @@ fn place_hold(call: StaffCall, body: Body<NewErasureHold>) -> PendingAnswer {
 ///
 /// Overdue erasures are announced again and carried out 30 days later. Only the chair and
 /// supervisors may do this, and only a supervisor lifts a supervisor's hold.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/retention/hold",
-    responses((status = 204, description = "The hold was removed"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/retention/hold")]
+#[responds(204, "The hold was removed")]
 fn lift_hold(call: StaffCall) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         hold::lift_hold(ctx, access)?;

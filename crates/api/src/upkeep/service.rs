@@ -8,8 +8,7 @@ use yepiao_flows::owners::phone_changes::notices;
 use yepiao_server::prelude::*;
 
 /// Information about the service.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Service)]
+#[response(as = Service)]
 #[allow(clippy::struct_excessive_bools, reason = "independent facts, as the pages ask for them")]
 struct ServiceInfo {
     /// Whether this is the demo: one process generated all keys and credentials, and nothing is
@@ -33,7 +32,7 @@ struct ServiceInfo {
 }
 
 /// How the service sends SMS.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SmsInfo {
     /// Whether an SMS provider is configured. If not, no code or other message will arrive.
     available: bool,
@@ -50,7 +49,7 @@ struct SmsInfo {
 }
 
 /// A page that can be saved as a local file and used offline.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OfflinePage {
     /// The file's name, which is also its path in the service.
     name: String,
@@ -65,12 +64,9 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get the service's current time, and whether the service is used for real votes.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/service",
-    operation_id = "shown",
-    responses((status = 200, description = "Information about the service", body = ServiceInfo))
-)]
+#[route(GET, "/api/v1/public/service")]
+#[operation_id = "shown"]
+#[responds(200, "Information about the service", ServiceInfo)]
 async fn show_service(call: Call) -> Answer {
     let service = call.service();
     let demo = service.clock().is_demo();

@@ -9,7 +9,7 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
 
 /// The result of the checks that `yepiao doctor --online` makes.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SystemReport {
     checked_at: Rfc3339,
     findings: Vec<SystemFinding>,
@@ -21,7 +21,7 @@ struct SystemReport {
 }
 
 /// The result of one check.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SystemFinding {
     /// The topic of the check. More topics may be added later.
     topic: Topic,
@@ -37,8 +37,6 @@ struct SystemFinding {
     /// The result in sentences for people. Its wording may change.
     #[schema(required = false)]
     summary: BilingualText,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     advice: Option<BilingualText>,
 }
 
@@ -57,8 +55,7 @@ impl From<Finding> for SystemFinding {
 }
 
 /// Query parameters of the checks.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct ChecksQuery {
     /// Whether to run the checks again now. Otherwise the result can be up to five minutes old.
@@ -66,8 +63,7 @@ struct ChecksQuery {
 }
 
 /// The recipient of a test message.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct TestMessageInput {
     /// A mobile number. It is not stored.
     #[schema(value_type = String, max_length = 40)]
@@ -75,14 +71,10 @@ struct TestMessageInput {
 }
 
 /// The result of sending a test message. Exactly one of `code` and `failure` is present.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TestMessageResult {
     /// The code that the phone should receive. It is only a test and grants no access.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     code: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     failure: Option<BilingualText>,
 }
 
@@ -97,11 +89,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// This can take a few seconds, because the service connects to its public address and to the SMS
 /// provider. Only operators may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/checks",
-    responses((status = 200, description = "The results of the checks", body = SystemReport))
-)]
+#[route(GET, "/api/v1/system/checks")]
+#[responds(200, "The results of the checks", SystemReport)]
 async fn show_checks(call: StaffCall<Caller>, query: QueryParams<ChecksQuery>) -> Answer {
     call.check_access().await?;
 
@@ -123,15 +112,8 @@ async fn show_checks(call: StaffCall<Caller>, query: QueryParams<ChecksQuery>) -
 ///
 /// The message is sent immediately, with the template for voting codes. After five messages, one
 /// more is allowed every twelve minutes. Only operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/system/test-messages",
-    responses((
-        status = 200,
-        description = "The code, or why nothing was sent",
-        body = TestMessageResult
-    ))
-)]
+#[route(POST, "/api/v1/system/test-messages")]
+#[responds(200, "The code, or why nothing was sent", TestMessageResult)]
 async fn send_test_message(call: StaffCall<Caller>, body: Body<TestMessageInput>) -> Answer {
     call.check_access().await?;
     if let Some(stored_reply) = call.find_stored_reply(body.raw_bytes()).await? {

@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_flows::Permission;
 use yepiao_flows::upkeep::tasks;
 use yepiao_server::http::reply;
+use yepiao_server::prelude::{response, route};
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::polls::BilingualText;
@@ -17,8 +16,7 @@ use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_route
 use yepiao_store::TextEnum as _;
 
 /// A community's pending tasks and ongoing activities.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EstateTasks)]
+#[response(as = EstateTasks)]
 struct CommunityTasks {
     /// Today's date in the community's time zone.
     #[schema(format = Date)]
@@ -37,25 +35,21 @@ struct CommunityTasks {
     /// newest first.
     done: Vec<DoneTask>,
     /// The newest committee. Missing if there is none, or if the caller may not see it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     committee: Option<CommitteeInBrief>,
     /// Missing unless the caller may begin a poll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     voting_years: Option<VotingYears>,
 }
 
 /// The year in which voting would take place for a poll created today. It is used in the poll's
 /// title.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct VotingYears {
     election: i16,
     other: i16,
 }
 
 /// A community's newest committee.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CommitteeInBrief {
     name: BilingualText,
     /// Whether the committee is still in office.
@@ -63,7 +57,7 @@ struct CommitteeInBrief {
 }
 
 /// A poll that is under way.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RunningPoll {
     id: String,
     /// The title, followed by the participating buildings if only part of the community votes.
@@ -75,11 +69,8 @@ struct RunningPoll {
     is_election: bool,
     /// Whether the poll proposes to recall the caller, who can then only view it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     is_own_recall: bool,
     /// The id of the petition that led to the poll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     petition: Option<String>,
     /// The poll's current stage number, out of `stages`.
     stage: usize,
@@ -89,30 +80,25 @@ struct RunningPoll {
     /// A one-line description of what the poll is waiting for.
     note: BilingualText,
     /// Present only during voting, and not for auditors.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     turnout: Option<RunningTurnout>,
 }
 
 /// The turnout of a poll that is open.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RunningTurnout {
     took_part: PeopleAndArea,
     entitled: PeopleAndArea,
     /// The minimum turnout for a valid vote.
     needed: PeopleAndArea,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     estimate: Option<TurnoutEstimate>,
     /// Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
     /// and for staff with a conflict of interest.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     area_is_rounded: bool,
 }
 
 /// A consultation that is under way.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RunningList {
     id: String,
     title: String,
@@ -123,7 +109,7 @@ struct RunningList {
 }
 
 /// An upcoming committee meeting.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RunningMeeting {
     id: String,
     /// The title, including the date.
@@ -135,7 +121,7 @@ struct RunningMeeting {
 }
 
 /// A duty that was marked as done.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DoneTask {
     /// The duty.
     kind: &'static str,
@@ -232,11 +218,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// supervisors also get each other's tasks. Other roles and operators get only their own.
 ///
 /// A `job_failed` task reports an automatic step that has failed, until a retry succeeds.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/tasks",
-    responses((status = 200, description = "The tasks, and what is under way", body = CommunityTasks))
-)]
+#[route(GET, "/api/v1/communities/{community}/tasks")]
+#[responds(200, "The tasks, and what is under way", CommunityTasks)]
 fn list_tasks(call: StaffCall) -> PendingAnswer {
     let failed_jobs = Arc::clone(call.service().failed_jobs());
 

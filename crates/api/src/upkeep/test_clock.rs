@@ -9,8 +9,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// How far to set the clock forward.
-#[derive(Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(crate) struct AdvanceBody {
     /// The number of seconds to advance the clock; at most about 49 days per request.
     seconds: u32,

@@ -14,8 +14,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// How to move the clock before the jobs run.
-#[derive(Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(crate) struct StepBody {
     /// The new time, which may be in the past. By default the clock stays where it is.
     now: Option<String>,

@@ -19,8 +19,7 @@ use crate::list::{
 const TOTAL_KEY: &str = "total";
 
 /// The month whose messages are counted.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct MonthQuery {
     /// A month in China Standard Time, such as `2027-03`. The default is the current month.
     #[param(pattern = "^[0-9]{4}-[0-9]{2}$")]
@@ -28,7 +27,7 @@ struct MonthQuery {
 }
 
 /// Resource usage for the whole service.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ServiceUsage {
     /// The month, such as `2027-03`.
     month: String,
@@ -44,34 +43,28 @@ struct ServiceUsage {
     /// The default storage quota per community, in MiB.
     estate_mib: i64,
     /// The maximum database size in MiB, if one is set.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     database_mib: Option<i64>,
     /// The limits that an operator has overridden. The others come from the service's
     /// configuration.
     own_limits: Vec<LimitName>,
     /// The free space available to the database. Missing if its disk cannot be measured and
     /// `database_mib` is not set.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     free_bytes: Option<u64>,
     /// The space reserved for voting. Uploads that would use it are refused.
     reserved_bytes: u64,
 }
 
 /// Today's message count for one quota category.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ShareUsage {
     share: Share,
     sent: i64,
     /// The daily limit. Missing if this category is unlimited.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     limit: Option<i64>,
 }
 
 /// Resource usage for a community and its rehearsal, excluding petition messages.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CommunityUsageView {
     /// The community's id.
     id: String,
@@ -88,8 +81,7 @@ struct CommunityUsageView {
 }
 
 /// A new value of a limit.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct LimitInput {
     /// The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community.
     #[schema(value_type = LimitName)]
@@ -198,11 +190,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get the service's SMS and disk usage and limits.
 ///
 /// Only operators may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/usage",
-    responses((status = 200, description = "Usage and limits", body = ServiceUsage))
-)]
+#[route(GET, "/api/v1/system/usage")]
+#[responds(200, "Usage and limits", ServiceUsage)]
 fn show_usage(call: StaffCall<Caller>, query: QueryParams<MonthQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let month = Month::parse(query.month.as_deref(), ctx.now)?;
@@ -234,16 +223,9 @@ fn show_usage(call: StaffCall<Caller>, query: QueryParams<MonthQuery>) -> Pendin
 /// excluded, but the spreadsheet has a row with the service's total. With the default options, the
 /// response time does not depend on the number of communities. Sorting in another order or
 /// requesting a count loads all communities.
-#[utoipa::path(
-    get,
-    path = "/api/v1/system/usage/communities",
-    operation_id = "list_estate_usage",
-    responses((
-        status = 200,
-        description = "A page of communities",
-        body = inline(ListPage<CommunityUsageView>)
-    ))
-)]
+#[route(GET, "/api/v1/system/usage/communities")]
+#[operation_id = "list_estate_usage"]
+#[responds(200, "A page of communities", inline(ListPage<CommunityUsageView>))]
 fn list_community_usage(
     call: StaffCall<Caller>,
     options: QueryParams<MonthQuery>,
@@ -295,11 +277,8 @@ fn list_community_usage(
 ///
 /// The limit applies immediately on all instances, and overrides the option of the same name. Only
 /// operators may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/system/limits",
-    responses((status = 204, description = "Set"))
-)]
+#[route(POST, "/api/v1/system/limits")]
+#[responds(204, "Set")]
 fn set_limit(call: StaffCall<Caller>, body: Body<LimitInput>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         let LimitInput { limit, community, amount } = body.read()?;

@@ -17,8 +17,7 @@ use yepiao_server::views::plan::{PlanStage, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
 
 /// Query parameters that select the communities to list.
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct WorkQuery {
     /// Search text for the community's name or address.
@@ -36,70 +35,56 @@ struct WorkQuery {
 }
 
 /// The pending tasks of the caller.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Work)]
+#[response(as = Work)]
 struct PendingWork {
     /// A page of the communities in which the caller has a role, oldest first. Operators get all
     /// communities.
     communities: Vec<CommunityWork>,
     /// `cursor` for the next page; missing on the last page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next: Option<String>,
 }
 
 /// The caller's pending tasks in a community.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CommunityWork {
     /// The community's id.
     community: String,
     name: String,
     /// The preparatory group's deadline for holding the first assembly. Missing if the group's
     /// founding date is unknown.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     group_until: Option<String>,
     /// The proposed schedule for an election. Present only before the first poll and before the
     /// preparatory group's deadline.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     plan: Vec<PlanStage>,
     /// If this community is a rehearsal, the real community that it belongs to.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     rehearsal_of: Option<String>,
     /// If this is a rehearsal, the time when it is deleted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     rehearsal_until: Option<Rfc3339>,
     /// The caller's roles in the community. Empty if the caller is only an operator.
     roles: Vec<Role>,
     /// Whether the caller is on the staff of the community's subdistrict office or district.
     /// Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     office_staff: bool,
     /// Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee,
     /// rather than the leader (组长) and a member (成员) of the preparatory group. Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     has_committee: bool,
     /// The caller's own office on the committee. Missing if they have no seat.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seat: Option<Office>,
     /// Tasks that do not belong to a poll.
     tasks: Vec<Task>,
     /// The open legal duties, earliest deadline first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     duties: Vec<OpenDuty>,
     /// Polls that are not filed or cancelled, oldest first.
     polls: Vec<PollWork>,
 }
 
 /// A legal duty with a deadline.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OpenDuty {
     /// The kind of duty. More kinds may be added later.
     duty: Duty,
@@ -107,8 +92,6 @@ struct OpenDuty {
     /// day of the period.
     subject: String,
     /// A display name for the subject, in Chinese: a title, a name or a period.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     about: Option<String>,
     /// The deadline (inclusive).
     #[schema(format = Date)]
@@ -136,7 +119,7 @@ impl From<duties::OpenDuty> for OpenDuty {
 }
 
 /// The caller's pending tasks in a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollWork {
     /// The poll's id.
     poll: String,
@@ -146,15 +129,10 @@ struct PollWork {
     /// Whether the count has left every question undecided. Such a poll still becomes final, but
     /// there is no result to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     decided_nothing: bool,
     /// `signed` if the poll uses signed paper ballots (记名). Missing if its ballots are secret.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ballot: Option<BallotKind>,
     /// When the current legal period or the nomination period ends.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     until: Option<Rfc3339>,
     /// The conditions that prevent the voting from starting on time. Listed only after the
     /// announcement.
@@ -163,8 +141,7 @@ struct PollWork {
 }
 
 /// A condition that prevents the poll from being opened.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OpeningLack)]
+#[response(as = OpeningLack)]
 struct OpeningBlocker {
     /// The blocker's code, the same as in the poll's timeline.
     code: &'static str,
@@ -172,20 +149,16 @@ struct OpeningBlocker {
 }
 
 /// A pending task.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Task {
     /// The kind of task. More kinds may be added later.
     kind: BacklogKind,
     /// The number of pending items.
     count: i64,
     /// When the oldest pending item was created.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     oldest: Option<Rfc3339>,
     /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
     /// them. Missing for other kinds.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     due: Option<Rfc3339>,
 }
 
@@ -265,16 +238,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// This returns only counts. Use `GET /api/v1/communities/{community}/tasks` to get one community's
 /// tasks in order, with descriptions and dates.
-#[utoipa::path(
-    get,
-    path = "/api/v1/work",
-    operation_id = "list_work",
-    responses((
-        status = 200,
-        description = "The tasks, grouped by community and poll",
-        body = PendingWork
-    ))
-)]
+#[route(GET, "/api/v1/work")]
+#[responds(200, "The tasks, grouped by community and poll", PendingWork)]
 fn list_work(call: StaffCall<Caller>, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());

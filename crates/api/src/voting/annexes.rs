@@ -17,24 +17,23 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a community's attachment.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct AnnexPath {
     /// SHA-256 of the file.
     sha256: String,
 }
 
 /// Path parameters of an announced attachment.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PublicAnnexPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// SHA-256 of the file, as in the poll.
     sha256: String,
 }
 
 /// A stored file that polls can use as an attachment.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AnnexFile {
     /// SHA-256 of the stored file. Images are re-encoded, so their digest differs from the
     /// upload's.
@@ -51,16 +50,9 @@ struct AnnexFile {
 /// names of their authors, unless they are digitally signed. Images are converted to JPEG without
 /// metadata. Any poll, consultation or notice board entry in the community can then refer to the
 /// stored file by the returned `sha256` and `bytes`. Unreferenced files are deleted after 7 days.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/annexes",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The PDF or picture"
-    ),
-    responses((status = 201, description = "Stored", body = AnnexFile))
-)]
+#[route(POST, "/api/v1/communities/{community}/annexes")]
+#[accepts("The PDF or picture")]
+#[responds(201, "Stored", AnnexFile)]
 async fn upload_annex(call: StaffCall, payload: Payload) -> Answer {
     call.check_access().await?;
 
@@ -75,15 +67,8 @@ async fn upload_annex(call: StaffCall, payload: Payload) -> Answer {
 /// Download an attachment as a staff member.
 ///
 /// This also works before the announcement. Returns `404` if the file was taken down.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/annexes/{sha256}",
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/annexes/{sha256}")]
+#[responds(200, "The file", "image/jpeg", "application/pdf")]
 async fn download_annex(call: StaffCall, path: PathParams<AnnexPath>) -> Answer {
     let pending = call.query_value(move |ctx, access| {
         let (file, bytes) = annexes::open(ctx, access.community(), &path.sha256)?;
@@ -98,18 +83,10 @@ async fn download_annex(call: StaffCall, path: PathParams<AnnexPath>) -> Answer 
 /// Download an attachment of an announced poll.
 ///
 /// Returns `404` before the announcement, and `410` once the poll's record has been erased.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
-    tag = "public",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/annexes/{sha256}")]
+#[tag = "public"]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "The file", "image/jpeg", "application/pdf", headers("ETag"))]
 async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
     let (title, annex) = call
         .query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?))

@@ -13,8 +13,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Identifies an enrolled phone.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct LinkRequest {
     /// The registration's key.
     #[schema(value_type = String, max_length = 300)]
@@ -22,7 +21,7 @@ struct LinkRequest {
 }
 
 /// A ballot link. It works like the one on a slip, but only together with the registration's key.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DeliveredLink {
     unit: Address,
     #[schema(value_type = String)]
@@ -30,7 +29,7 @@ struct DeliveredLink {
 }
 
 /// An owner has several links if she shares some of her flats with other people.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DeliveredLinks {
     items: Vec<DeliveredLink>,
 }
@@ -38,7 +37,7 @@ struct DeliveredLinks {
 /// The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
 /// has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
 /// waiting again if it moves to another phone.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RegistrationCounts {
     approved: i64,
     waiting: i64,
@@ -50,11 +49,8 @@ struct RegistrationCounts {
 /// Two staff members must each have approved the registration in person, by video or by phone.
 /// Voting must be open. Open the link as usual, and send the key to `cast-sessions/check`. Each call
 /// replaces the links from the one before.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/ballot-links",
-    responses((status = 200, description = "The links", body = DeliveredLinks))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/ballot-links")]
+#[responds(200, "The links", DeliveredLinks)]
 async fn deliver_links(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -80,12 +76,9 @@ async fn deliver_links(
 }
 
 /// Count the registrations that were approved, rejected or left waiting.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/registrations",
-    tag = "public",
-    responses((status = 200, description = "The counts", body = RegistrationCounts))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/registrations")]
+#[tag = "public"]
+#[responds(200, "The counts", RegistrationCounts)]
 fn count_registrations(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;

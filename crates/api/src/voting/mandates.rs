@@ -25,13 +25,11 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of an authorisation.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct MandatePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The authorisation's id.
-    #[param(value_type = String)]
     mandate: MandateId,
 }
 
@@ -116,8 +114,7 @@ impl TryFrom<NewMandate> for mandates::NewMandate {
 
 /// An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
 /// the scanned documents.
-#[derive(Serialize, ToSchema)]
-#[schema(as = MandateShown)]
+#[response(as = MandateShown)]
 struct MandateView {
     id: String,
     kind: MandateKind,
@@ -132,8 +129,6 @@ struct MandateView {
     area: u64,
     /// The name of the agent, or the names of the witnesses.
     names: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     authority: Option<ProxyAuthority>,
     /// The folder that holds the authorisation's scans, at `…/documents/{folder}`.
     folder: String,
@@ -141,7 +136,7 @@ struct MandateView {
 }
 
 /// The scope and expiry of a proxy's authority.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ProxyAuthority {
     /// The positions of the items on which the agent may vote, starting at 0.
     items: Vec<usize>,
@@ -229,15 +224,8 @@ impl ListRow for Mandate {
 /// List the authorisations for proxies, guardians and assisted voting.
 ///
 /// Canvassers see only their own buildings. Auditors have no access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/mandates",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<MandateView>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/mandates")]
+#[responds(200, "A page, oldest first", inline(ListPage<MandateView>))]
 fn list_mandates(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -256,11 +244,8 @@ fn list_mandates(
 /// The poll's tellers and canvassers may do this until voting ends. The rule set limits proxies and
 /// can forbid some people to act as a proxy. An envelope returned under the authorisation is
 /// accepted once a scan of the authorisation is uploaded.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/mandates",
-    responses((status = 201, description = "Recorded", body = MandateView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/mandates")]
+#[responds(201, "Recorded", MandateView)]
 fn record_mandate(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -279,11 +264,8 @@ fn record_mandate(
 ///
 /// The poll's tellers and canvassers may do this until the authorisation has been used to vote. The
 /// authorisation stays in the list.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
-    responses((status = 204, description = "Withdrawn"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}")]
+#[responds(204, "Withdrawn")]
 fn withdraw_mandate(call: StaffCall, path: PathParams<MandatePath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;

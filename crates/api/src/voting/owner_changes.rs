@@ -14,32 +14,29 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// The changes of owners that wait for a second person.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnerChanges {
     /// The oldest 20.
     changes: Vec<OwnerChange>,
 }
 
 /// A change to the names on one unit.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnerChange {
     id: String,
     unit: Address,
     /// The name of the staff member who changed the roll.
     entered_by: String,
     /// The number of the claim that holds the owner's documents.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     claim_number: Option<String>,
     review: SecondReview,
 }
 
 /// The second person's decision on a change of owners.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerChangeReview {
     /// The change's id.
-    #[schema(value_type = String, max_length = 80)]
+    #[schema(max_length = 80)]
     change: LateOwnerId,
     verdict: SecondVerdict,
 }
@@ -48,11 +45,8 @@ struct OwnerChangeReview {
 ///
 /// After the announcement, every claim, correction or import that changes a unit's names creates
 /// one. The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/owner-changes/look",
-    responses((status = 200, description = "The waiting changes", body = OwnerChanges))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/owner-changes/look")]
+#[responds(200, "The waiting changes", OwnerChanges)]
 fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -73,11 +67,8 @@ fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 ///
 /// The caller must be the chair or a member, and not the person who changed the roll. An approval
 /// is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/owner-changes/review",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/owner-changes/review")]
+#[responds(204, "Recorded")]
 fn review_owner_change(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -25,8 +25,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Query parameters for splitting the final cost of the work instead of the amount on the ballot.
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct FinalSumQuery {
     /// The final cost in fen, which must not exceed the approved amount. The poll's result must be
@@ -53,18 +52,10 @@ fn load_table(
 ///
 /// The list contains no names. It is available from the announcement until the result is final, if
 /// the poll has a cost to split.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/shares",
-    tag = "public",
-    operation_id = "shares",
-    responses((
-        status = 200,
-        description = "A page, by building, stairwell and room",
-        body = Shares,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/shares")]
+#[tag = "public"]
+#[operation_id = "shares"]
+#[responds(200, "A page, by building, stairwell and room", Shares, headers("ETag"))]
 fn list_public_shares(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -101,15 +92,8 @@ fn list_public_shares(
 /// List each unit's estimated share of a poll's costs, for staff.
 ///
 /// For a draft poll, the shares are calculated from the latest version of the roll.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/shares",
-    responses((
-        status = 200,
-        description = "A page, by building, stairwell and room",
-        body = Shares
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares")]
+#[responds(200, "A page, by building, stairwell and room", Shares)]
 fn list_shares(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -127,11 +111,8 @@ fn list_shares(
 }
 
 /// Get the table of shares as a printable page.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares/sheet")]
+#[responds(200, "HTML", "text/html")]
 fn print_shares(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -146,15 +127,11 @@ fn print_shares(
 }
 
 /// Download the table of shares as `.xlsx`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
-    responses((
-        status = 200,
-        description = "A spreadsheet",
-        body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-    ))
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares/workbook")]
+#[responds(
+    200,
+    "A spreadsheet",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )]
 async fn export_shares(
     call: StaffCall,

@@ -2,14 +2,11 @@
 
 use std::str::FromStr;
 
-// These types are renamed because utoipa's macro recognises the names `Path` and `Query`. It would
-// generate code for them that fails the lints.
 pub use actix_web::web::Path as PathParams;
 pub use actix_web::web::Query as QueryParams;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use yepiao_macros::{query_params, response};
 
 pub use crate::http::limits::MAX_LIMIT;
 use crate::http::problem::Code;
@@ -19,8 +16,7 @@ const DEFAULT_LIMIT: i64 = 50;
 const MAX_CURSOR_LEN: usize = 4000;
 
 /// Pagination parameters of a list.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 pub struct PageQuery {
     /// The `next` value from the previous page. Omit it for the first page.
@@ -32,8 +28,7 @@ pub struct PageQuery {
 }
 
 /// Pagination parameters of a list that can be searched by name.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 pub struct SearchQuery {
     /// Words to search for.
@@ -54,13 +49,11 @@ impl SearchQuery {
 }
 
 /// A page of a list.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Page<T> {
     /// The items, in a fixed order.
     items: Vec<T>,
     /// `cursor` for the next page; missing on the last page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next: Option<String>,
 }
 

@@ -1,48 +1,43 @@
 //! Path parameters that many routes share.
 
-use serde::Deserialize;
 use yepiao_election::roll::UnitAddress;
+use yepiao_macros::path_params;
 use yepiao_store::ids::{CommunityId, OfficeId, PollId};
 
 use crate::state::urls::percent_encode;
 
 /// Path parameters of a community.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub struct CommunityPath {
     /// The community's id.
-    #[param(value_type = String)]
     pub community: CommunityId,
 }
 
 /// Path parameters of a subdistrict office or a district.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub struct OfficePath {
     /// The office's id.
-    #[param(value_type = String)]
     pub office: OfficeId,
 }
 
 /// Path parameters of a poll.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub struct PollPath {
     /// The community's id.
-    #[param(value_type = String)]
     pub community: CommunityId,
     /// The poll's id.
-    #[param(value_type = String)]
     pub poll: PollId,
 }
 
 /// Path parameters of a public poll.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub struct PublicPollPath {
     /// The poll's id.
-    #[param(value_type = String)]
     pub poll: PollId,
 }
 
 /// Path parameters of a flat.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub struct FlatPath {
     /// The building (楼栋), or `-` if there is none.
     building: String,

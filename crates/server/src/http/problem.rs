@@ -5,10 +5,9 @@
 use actix_web::http::StatusCode;
 use actix_web::http::header::{self, HeaderMap, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, ResponseError};
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::{Description, Explanation, FieldError, InvalidField, Refusal, refusals};
+use yepiao_macros::response;
 use yepiao_store::Timestamp;
 
 use crate::Rfc3339;
@@ -273,8 +272,7 @@ pub struct Problem {
 }
 
 /// The body of every error response (RFC 9457).
-#[derive(Serialize, ToSchema)]
-#[schema(as = Problem)]
+#[response(as = Problem)]
 pub struct ProblemBody {
     /// The address of a page that describes this error, relative to the service's URL.
     #[serde(rename = "type")]
@@ -287,17 +285,11 @@ pub struct ProblemBody {
     /// otherwise in Chinese.
     title: String,
     /// A more detailed human-readable explanation.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     detail: Option<String>,
     /// The call, field or role that resolves the error. It is meant for programmers, so do not show
     /// it to your users.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     hint: Option<String>,
     /// The latest allowed time. Present only if a time was rejected as too late.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     latest: Option<Rfc3339>,
     /// The request id. The operator needs it to find the request in the log.
     instance: String,
@@ -307,15 +299,13 @@ pub struct ProblemBody {
 }
 
 /// An invalid field.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct FieldProblem {
     /// JSON pointer (RFC 6901) to the field in the request body, or `/NAME` for a query parameter.
     pointer: String,
     /// A stable, machine-readable error code.
     code: &'static str,
     /// A human-readable explanation.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     detail: Option<String>,
 }
 

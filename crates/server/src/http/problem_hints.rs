@@ -27,7 +27,8 @@ pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<Strin
         }
         Code::Unfit | Code::Refused(Refusal::Field { .. }) => {
             let operation = find_operation_id(request)?;
-            let page = if is_election_operation(operation) { "/api/docs" } else { "/api/docs?all" };
+            let page =
+                if is_election_operation(&operation) { "/api/docs" } else { "/api/docs?all" };
 
             Some([
                 format!("各字段的说明见 {page} 中的 `{operation}`。"),

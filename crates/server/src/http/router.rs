@@ -4,7 +4,6 @@
 //! compile them for each route.
 
 use std::any::Any;
-use std::cell::OnceCell;
 use std::future::Future;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -12,21 +11,21 @@ use std::rc::Rc;
 use actix_web::dev::Payload;
 use actix_web::http::Method;
 use actix_web::{FromRequest, Handler, HttpRequest, HttpResponse, Resource, guard, web};
-use utoipa::openapi::{HttpMethod, OpenApi, Paths, RefOr, Schema};
-use utoipa_actix_web::OpenApiFactory;
+use utoipa::openapi::OpenApi;
+use utoipa::openapi::path::Operation;
 
 use crate::http::access::{Access, Declaration, Declares, Policy};
 use crate::http::call::Answer;
+use crate::http::document::endpoint::{Endpoint, Schemas};
 use crate::http::document::{self, Argument, Inputs};
 use crate::http::range;
 
-/// Adds handlers to a [`Router`], with the method and path of their `#[utoipa::path]`. Each needs a
+/// Adds handlers to a [`Router`], with the method and path of their `#[route]`. Each needs a
 /// declaration of [who may call it](crate::http::access). The tag is for those that name none.
 #[macro_export]
 macro_rules! add_routes {
     ($router:expr, $tag:literal, { $($handler:ident: $declaration:expr),+ $(,)? }) => {
-        // For a function `name`, utoipa generates a type `__path_name` with its description.
-        pastey::paste! { $($router.add(&[<__path_ $handler>], $tag, $declaration, $handler);)+ }
+        $($router.add($handler::ENDPOINT, $tag, $declaration, $handler);)+
     };
 }
 
@@ -48,66 +47,49 @@ struct Route {
     path: String,
     handler: BoxedHandler,
     /// `None` if the OpenAPI document does not describe the route.
-    description: Option<RouteDescription>,
+    description: Option<Rc<RouteDescription>>,
 }
 
 /// A route's part of the OpenAPI document, and its declaration.
-#[derive(Clone)]
 struct RouteDescription {
-    factory: &'static dyn OpenApiFactory,
+    endpoint: Endpoint,
     default_tag: &'static str,
     describe_arguments: fn(&mut Inputs),
-    declaration: Rc<dyn Declaration>,
-    /// Computed on first use, because it takes the route's whole description to find it.
-    operation_id: OnceCell<Option<String>>,
+    declaration: Box<dyn Declaration>,
 }
 
 impl RouteDescription {
-    /// Returns the route's operations, and adds the schemas that they refer to.
-    fn describe(&self, schemas: &mut Vec<(String, RefOr<Schema>)>) -> Paths {
+    /// Returns the route's operation, and adds the schemas that it refers to.
+    fn describe(&self, schemas: &mut Schemas) -> Operation {
         let mut inputs = Inputs::default();
         (self.describe_arguments)(&mut inputs);
 
-        let mut paths = self.factory.paths();
-        for (path, item) in &mut paths.paths {
-            for (_, slot) in document::operation_slots(item) {
-                let Some(operation) = slot else { continue };
-                operation.tags.get_or_insert_with(|| vec![self.default_tag.to_owned()]);
-                inputs.add_to(path, operation);
-                range::describe_partial_response(operation);
-            }
-        }
-        document::describe_access(&mut paths, self.declaration.find_policy());
-
-        schemas.extend(inputs.into_schemas());
-        self.factory.schemas(schemas);
-        paths
-    }
-
-    fn build_operation_id(&self, method: &Method) -> Option<String> {
-        let mut item = self.describe(&mut Vec::new()).paths.into_values().next()?;
-        let slots = document::operation_slots(&mut item);
-        let (_, operation) = slots.into_iter().find(|(slot_method, _)| slot_method == method)?;
-
-        document::qualify_operation_id(operation.as_ref()?)
+        let mut operation = self.endpoint.describe(self.default_tag, schemas);
+        inputs.add_to(self.endpoint.path, &mut operation, schemas);
+        range::describe_partial_response(&mut operation);
+        document::describe_access(&self.endpoint, &mut operation, self.declaration.find_policy());
+        operation
     }
 }
 
-/// The operation ID of the route that handles a request. `None` if the route is undocumented.
-pub(super) fn find_operation_id(request: &HttpRequest) -> Option<&str> {
-    let route = request.app_data::<RouteDescription>()?;
+fn find_description(request: &HttpRequest) -> Option<&RouteDescription> {
+    request.app_data::<Rc<RouteDescription>>().map(Rc::as_ref)
+}
 
-    route.operation_id.get_or_init(|| route.build_operation_id(request.method())).as_deref()
+/// The operation ID of the route that handles a request. `None` if the route is undocumented.
+pub(super) fn find_operation_id(request: &HttpRequest) -> Option<String> {
+    let route = find_description(request)?;
+    Some(route.endpoint.build_operation_id(route.default_tag))
 }
 
 /// Returns the policy of the route that handles a request. `None` if it is not a staff route.
 pub(super) fn find_policy(request: &HttpRequest) -> Option<Policy> {
-    request.app_data::<RouteDescription>()?.declaration.find_policy()
+    find_description(request)?.declaration.find_policy()
 }
 
 /// Returns the declaration of the staff route that handles a request.
 pub(super) fn find_access<G: 'static>(request: &HttpRequest) -> Option<Access<G>> {
-    let declaration: &dyn Any = request.app_data::<RouteDescription>()?.declaration.as_ref();
+    let declaration: &dyn Any = find_description(request)?.declaration.as_ref();
     declaration.downcast_ref().copied()
 }
 
@@ -116,29 +98,24 @@ pub(super) fn find_access<G: 'static>(request: &HttpRequest) -> Option<Access<G>
 #[derive(Default)]
 pub struct Router {
     routes: Vec<Route>,
-    descriptions: Vec<RouteDescription>,
 }
 
 impl Router {
     /// Adds a route that appears in the OpenAPI document. Called by [`add_routes`].
-    pub fn add<D, Args>(
+    pub fn add<Args: FromRequest + Argument + 'static>(
         &mut self,
-        factory: &'static D,
+        endpoint: Endpoint,
         default_tag: &'static str,
         declaration: impl Declares<Args>,
         handler: impl Handler<Args, Output = Answer>,
-    ) where
-        D: utoipa::Path + OpenApiFactory,
-        Args: FromRequest + Argument + 'static,
-    {
+    ) {
         let description = RouteDescription {
-            factory,
+            endpoint,
             default_tag,
             describe_arguments: Args::describe,
-            declaration: Rc::new(declaration),
-            operation_id: OnceCell::new(),
+            declaration: Box::new(declaration),
         };
-        self.add_methods(description, &D::methods(), &D::path(), &box_handler(handler));
+        self.add_described(description, box_handler(handler));
     }
 
     /// Adds a route that the OpenAPI document does not describe.
@@ -158,29 +135,30 @@ impl Router {
         });
     }
 
-    fn add_methods(
-        &mut self,
-        description: RouteDescription,
-        methods: &[HttpMethod],
-        path: &str,
-        handler: &BoxedHandler,
-    ) {
-        let route = |method| Route {
-            method: convert_method(method),
-            path: path.to_owned(),
-            handler: handler.clone(),
-            description: Some(description.clone()),
-        };
-        self.routes.extend(methods.iter().map(route));
-        self.descriptions.push(description);
+    /// The part of [`Self::add`] that is not generic, so that it is compiled only once.
+    fn add_described(&mut self, description: RouteDescription, handler: BoxedHandler) {
+        self.routes.push(Route {
+            method: description.endpoint.method.clone(),
+            path: description.endpoint.path.to_owned(),
+            handler,
+            description: Some(Rc::new(description)),
+        });
     }
 
     /// Adds the paths and schemas of the routes to `document` and returns it.
     pub fn add_to_openapi(&self, mut document: OpenApi) -> OpenApi {
         let mut schemas = Vec::new();
-        for description in &self.descriptions {
-            document.paths.merge(description.describe(&mut schemas));
+        for route in &self.routes {
+            let Some(description) = &route.description else { continue };
+
+            let item = document.paths.paths.entry(route.path.clone()).or_default();
+            for (method, slot) in document::operation_slots(item) {
+                if method == route.method {
+                    *slot = Some(description.describe(&mut schemas));
+                }
+            }
         }
+
         document.components.get_or_insert_default().schemas.extend(schemas);
         document
     }
@@ -229,17 +207,4 @@ fn box_handler<Args: FromRequest + 'static>(
             Ok(handler.call(arguments).await?)
         })
     })
-}
-
-const fn convert_method(method: &HttpMethod) -> Method {
-    match method {
-        HttpMethod::Get => Method::GET,
-        HttpMethod::Post => Method::POST,
-        HttpMethod::Put => Method::PUT,
-        HttpMethod::Delete => Method::DELETE,
-        HttpMethod::Options => Method::OPTIONS,
-        HttpMethod::Head => Method::HEAD,
-        HttpMethod::Patch => Method::PATCH,
-        HttpMethod::Trace => Method::TRACE,
-    }
 }

@@ -7,12 +7,11 @@
 use actix_web::HttpResponse;
 use actix_web::cookie::time::{Duration, OffsetDateTime};
 use actix_web::cookie::{Cookie, SameSite};
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::known_browsers::BrowserSecret;
 use yepiao_flows::accounts::session::SessionTokens;
 use yepiao_flows::accounts::sign_in_log::Origin;
+use yepiao_macros::response;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::Rfc3339;
@@ -28,7 +27,7 @@ const COOKIE_PATH: &str = "/api/v1/sessions";
 const MAX_CLIENT_LEN: usize = 300;
 
 /// A new or refreshed session. Its refresh token is in the `Set-Cookie` header.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Session {
     /// The token to send in the header `Authorization: Bearer …`.
     access_token: String,

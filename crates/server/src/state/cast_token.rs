@@ -8,6 +8,7 @@ use jsonwebtoken::{Algorithm, Header, Validation};
 use serde::{Deserialize, Serialize};
 use yepiao_election::rules::Identification;
 use yepiao_flows::voting::balloting::casting::session::IdentifiedVoter;
+use yepiao_macros::response;
 use yepiao_store::ids::{CastSessionId, PollId, SlipId};
 use yepiao_store::{TimeDelta, Timestamp};
 
@@ -48,7 +49,7 @@ pub(crate) fn validation() -> Validation {
 }
 
 /// A public key for verifying signatures (RFC 7517, RFC 8037).
-#[derive(Serialize, utoipa::ToSchema)]
+#[response]
 pub struct Jwk {
     /// Always `OKP`.
     kty: &'static str,
@@ -80,8 +81,7 @@ impl Jwk {
 }
 
 /// A set of public keys (RFC 7517).
-#[derive(Serialize, utoipa::ToSchema)]
-#[schema(as = Keys)]
+#[response(as = Keys)]
 pub struct JwkSet {
     pub keys: Vec<Jwk>,
 }

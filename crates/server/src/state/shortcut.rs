@@ -5,6 +5,7 @@ use std::fmt::Debug;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_macros::request;
 
 /// How far to take a poll. The variants are in chronological order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize, ToSchema)]
@@ -21,8 +22,8 @@ pub enum SkipTarget {
 }
 
 /// A request to skip ahead in a poll.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
+#[derive(Debug)]
 pub struct SkipRequest {
     pub to: SkipTarget,
     /// The poll's id. The default is the newest poll.

@@ -5,18 +5,19 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package;
+use yepiao_macros::{request, response};
 
 /// A whole building, or one of its stairwells.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[response(as = ExtentPart)]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-#[schema(as = ExtentPart)]
 pub struct ScopePart {
     /// The building, as written in the owner roll.
     #[schema(min_length = 1, example = "3")]
     building: String,
     /// The stairwell (单元), as written in the owner roll. Omit it to include the whole building.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, nullable = false, example = "2")]
+    #[serde(default)]
+    #[schema(min_length = 1, example = "2")]
     stair: Option<String>,
 }
 
@@ -58,18 +59,15 @@ impl From<Annex> for package::Annex {
 }
 
 /// One of the offers among which the owners choose.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Offer {
     /// The name as printed on the ballot.
     name: String,
     /// One text for each of the question's columns.
     cells: Vec<String>,
     /// The total cost of the offer to the owners, in fen.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     amount: Option<u64>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     annexes: Vec<Annex>,
 }
 
@@ -85,8 +83,7 @@ impl From<&package::Offer> for Offer {
 }
 
 /// An offer to add to a question.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub struct NewOffer {
     /// The name as printed on the ballot.
     #[schema(min_length = 1, max_length = 60, example = "绿园物业")]

@@ -1,9 +1,10 @@
 //! Owner registrations, as shown to the person who submitted them, and their second review.
 
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_flows::owners::claims;
 use yepiao_flows::voting::balloting::late_owners::{OwnerChange, Verdict};
+use yepiao_macros::response;
 use yepiao_store::ids::AccountId;
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::voting::late_owner::LateOwnerState;
@@ -13,7 +14,7 @@ use crate::views::rolls::Unit;
 use crate::{Rfc3339, to_rfc3339};
 
 /// An owner registration that the caller submitted.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct OwnClaim {
     number: String,
     /// Whether the request only changes the phone number.
@@ -21,20 +22,14 @@ pub struct OwnClaim {
     unit: Unit,
     state: ClaimStatus,
     created_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     decided_at: Option<Rfc3339>,
     /// The deadline for the staff's reply. Present only for a pending phone number change.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     due_on: Option<String>,
     /// The staff's answer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     answer: Option<Zeroizing<String>>,
     /// True if it was submitted by a signed-in owner, and missing otherwise.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signed_in: Option<bool>,
 }
 
@@ -59,7 +54,7 @@ impl From<claims::OwnClaim> for OwnClaim {
 }
 
 /// Whether a change of owners applies to a poll that had already been announced.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct SecondReview {
     /// The change applies once this is `approved`.
     state: LateOwnerState,

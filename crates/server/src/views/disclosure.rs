@@ -4,12 +4,13 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::disclosure::{Disclosure, Level, Line};
 use yepiao_flows::voting::results::disclosure::second_tally::SecondTally;
+use yepiao_macros::response;
 
 use crate::views::polls::BilingualText;
 
 /// What the current result did not count, which legal periods were shortened, and whether this
 /// could change the outcome.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct ResultDisclosure {
     /// Whether there is no warning and no note. The first of the `lines` then says so.
     clean: bool,
@@ -26,7 +27,7 @@ pub struct ResultDisclosure {
 }
 
 /// One remark about a result, in Chinese and English.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ResultRemark {
     zh: String,
     en: String,
@@ -54,7 +55,7 @@ pub enum RemarkLevel {
 
 /// A separate tally that adds silent owners to the majority (从多). It decides nothing and is not
 /// signed. Always show it with its `explanation`.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct ResultSecondTally {
     /// The owners who were added. Each has a recorded delivery and returned no ballot.
     silent: SilentOwners,
@@ -64,12 +65,10 @@ pub struct ResultSecondTally {
 }
 
 /// The owners who are added to the majority.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SilentOwners {
     people: u64,
     /// Their area in 0.01 m². Only the full edition has it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area: Option<u64>,
 }
 

@@ -1,14 +1,13 @@
 //! The estimate of a turnout that includes the closed ballot boxes.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::voting::balloting::casting::estimate::Estimate;
+use yepiao_macros::response;
 
 use crate::views::PeopleAndArea;
 
 /// Turnout including the homes that were seen at a ballot box. It is present only while boxes may
 /// hold unrecorded votes, and never affects the count.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct TurnoutEstimate {
     /// The recorded voters and the ticked ones, each counted once.
     took_part: PeopleAndArea,

@@ -1,13 +1,12 @@
 //! An event, as the feed returns it and a webhook posts it.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::events::{Event, EventType};
+use yepiao_macros::response;
 
 use crate::{Rfc3339, to_rfc3339};
 
 /// Something that happened in a community.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct FeedEvent {
     /// Never used again, even after a restore. A webhook sends it as `webhook-id`.
     id: String,
@@ -19,21 +18,13 @@ pub struct FeedEvent {
 }
 
 /// The ids of what an event is about. Which of them are present depends on the event's type.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct FeedEventData {
     community: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     roll_version: Option<String>,
     /// An owner registration, which other operations call a claim.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     registration: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     nomination: Option<String>,
     /// The path at which to `GET` the current state. It needs its usual permission.
     link: String,

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_election::channels::approval::Method;
 use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
+use yepiao_macros::response;
 use yepiao_store::owners::identity_check::CheckEnd;
 
 use crate::Rfc3339;
@@ -41,17 +42,13 @@ enum AdvanceCheckState {
 }
 
 /// Whether a check opens the owner's ballot in a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CheckedBallot {
     /// The poll's id.
     poll: String,
     /// The error code that using the check would return. Missing if it opens the ballot.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     hindrance: Option<&'static str>,
     /// What the owner can do about the hindrance.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     advice: Option<BilingualText>,
     /// Whether another poll ends before this one opens. Its hindrance then does not yet affect a
     /// registration's stage.
@@ -72,7 +69,7 @@ impl From<BallotAccess> for CheckedBallot {
 }
 
 /// One staff member's approval of an owner's identity.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct AdvanceCheck {
     id: String,
     state: AdvanceCheckState,
@@ -82,16 +79,11 @@ pub struct AdvanceCheck {
     checked_at: Rfc3339,
     expires_at: Rfc3339,
     /// The name of the person who revoked the check, or made a newer one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ended_by: Option<String>,
     /// When the check was replaced or revoked, or the owner signed out everywhere.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ended_at: Option<Rfc3339>,
     /// For a valid check, one entry for each running poll that covers the owner and accepts checks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     ballots: Vec<CheckedBallot>,
 }
 

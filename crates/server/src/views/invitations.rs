@@ -1,9 +1,8 @@
 //! Invitations to join the staff of a community or an office.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::invite::{self, InvitationLink, InvitationState};
 use yepiao_flows::accounts::staff;
+use yepiao_macros::response;
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::invitation::{self, Grant};
 
@@ -11,7 +10,7 @@ use crate::state::service::Service;
 use crate::{Rfc3339, to_rfc3339};
 
 /// A one-time link. It cannot be shown again.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Link {
     /// The invitation's id.
     id: String,
@@ -21,21 +20,16 @@ pub struct Link {
 }
 
 /// An entry in the list of invitations.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Invitation {
     id: String,
     role: Grant,
     buildings: Vec<String>,
     /// The name of the invited person, if given.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     name: Option<String>,
     /// The poll to which an invited canvasser is appointed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// The account that created the invitation. Missing if it was created on the command line.
-    #[serde(skip_serializing_if = "Option::is_none")]
     invited_by: Option<String>,
     expires_at: Rfc3339,
     state: InvitationState,

@@ -1,12 +1,11 @@
 //! Legal citations for periods and thresholds.
 
 use jiff::civil::Date;
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_election::rules::{Basis, Ruled};
+use yepiao_macros::response;
 
 /// The legal source of a period or threshold.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Citation {
     /// `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
     /// is not required by law.
@@ -22,7 +21,7 @@ impl Citation {
 }
 
 /// The deadline for a reply, with its legal source.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct DueDay {
     #[schema(format = Date)]
     day: String,

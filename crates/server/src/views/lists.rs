@@ -11,6 +11,7 @@ use yepiao_assembly::relay::Enterer;
 use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
 use yepiao_flows::governance::lists::{NamedList, caveats, ending, steps, trace};
 use yepiao_flows::{Context, Error, Result};
+use yepiao_macros::{path_params, response};
 use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::views::PeopleAndArea;
@@ -21,13 +22,11 @@ use crate::views::take_downs::TakeDownMark;
 use crate::{Rfc3339, to_rfc3339};
 
 /// Path parameters of a consultation.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub struct ListPath {
     /// The community's id.
-    #[param(value_type = String)]
     pub community: CommunityId,
     /// The consultation's id.
-    #[param(value_type = String)]
     pub list: NamedListId,
 }
 
@@ -83,8 +82,7 @@ pub fn to_answer_fields(answers: &[Answer]) -> (Vec<Option<usize>>, Vec<Vec<usiz
 }
 
 /// The totals of a consultation, by number of voters and by area.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ListTotals)]
+#[response(as = ListTotals)]
 pub struct TotalsView {
     entitled: PeopleAndArea,
     answered: PeopleAndArea,
@@ -94,17 +92,13 @@ pub struct TotalsView {
     lapsed: u64,
     questions: Vec<ListQuestionTotals>,
     /// The result. Present only for a recorded vote that is closed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     verdict: Option<MatterVerdict>,
     /// The majority that a recorded vote needs.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     majority: Option<Majority>,
 }
 
 /// The totals of one question.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListQuestionTotals {
     /// The totals for each option, in the order of the question's options. A voter who chose
     /// several options is counted in each of them.
@@ -136,7 +130,7 @@ impl TotalsView {
 
 /// Background information published with a result: how the electorate changed after publication,
 /// and how the responses were submitted.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListDisclosure {
     /// The eligible voters at the time of publication.
     published: PeopleAndArea,
@@ -178,20 +172,16 @@ struct ListDisclosure {
     held_back: usize,
     /// The verdict based on the roll at the time of publication. Present only if it differs from
     /// the actual verdict.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     verdict_as_published: Option<MatterVerdict>,
     /// The verdict if responses from changed phone numbers are ignored, and owners' own responses
     /// override those entered by staff. Present only if it differs from the actual verdict.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     verdict_by_own_lines: Option<MatterVerdict>,
     /// A summary of these figures in sentences, as shown on the notice board.
     remarks: Vec<ListDisclosureRemark>,
 }
 
 /// A sentence about the circumstances of a result.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListDisclosureRemark {
     words: BilingualText,
     /// Whether the remark warns that the staff's actions affected the verdict.
@@ -240,13 +230,11 @@ impl From<Disclosure> for ListDisclosure {
 }
 
 /// How many people had voted when a recorded vote was cancelled.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListHeadCount {
     entitled: u64,
     answered: u64,
     /// The number of people who chose each option. Present if there are at least five responses.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     options: Option<Vec<u64>>,
     /// A sentence that summarises these figures.
     words: BilingualText,
@@ -265,8 +253,7 @@ impl From<&HeadCount> for ListHeadCount {
 
 /// A non-secret consultation (签名册). This view contains no owners' names, and is the same for staff
 /// and the public.
-#[derive(Serialize, ToSchema)]
-#[schema(as = NamedList)]
+#[response(as = NamedList)]
 pub struct ListView {
     id: String,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -286,21 +273,13 @@ pub struct ListView {
     annexes: Vec<Annex>,
     questions: Vec<ListQuestion>,
     /// The legal category of a recorded vote's proposal.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     subject: Option<Subject>,
     /// What is decided about the property company if the proposal passes, if that was stated.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     company_decision: Option<CompanyDecision>,
     convener: Convener,
     /// The role that published the consultation in the name of another body (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Present if the text or the attachments were taken down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// The number of full days during which owners can respond.
     days: u16,
@@ -310,57 +289,33 @@ pub struct ListView {
     closes_at: Rfc3339,
     /// The deadline for staff to enter responses that were signed in time. The consultation then
     /// closes automatically. Missing for a draft.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entry_ends_at: Option<Rfc3339>,
     /// Whether an owner can answer now.
     takes_lines: bool,
     /// False for a recorded vote if local law allows phone voting only on the official platform.
     takes_phone: bool,
     /// An explanation of the local restrictions on phone voting, if there are any.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone_note: Option<BilingualText>,
     /// A warning for a recorded vote if Yepiao does not apply the community's local rules, or if
     /// it counted phone responses although local law prescribes the official platform.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     place_warning: Option<BilingualText>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     published_at: Option<Rfc3339>,
     /// When the consultation was closed or cancelled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ended_at: Option<Rfc3339>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     cancel_reason: Option<String>,
     /// The eligible voters at the time of publication. Updated when the consultation is closed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entitled: Option<PeopleAndArea>,
     /// Present once the consultation is closed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     totals: Option<TotalsView>,
     /// Present with `totals` or `head_count`, unless the consultation was closed by a version
     /// before 0.4.0.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     disclosure: Option<ListDisclosure>,
     /// Present if a recorded vote was cancelled after owners had voted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     head_count: Option<ListHeadCount>,
     /// SHA-256 of `table.csv`. Present once the consultation is closed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     digest: Option<String>,
     /// The signed tally. Present once the consultation has ended, unless it ended under a version
     /// before 0.4.0. If present, `evidence.zip` is available.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when staff enter a response for them. This depends on the
     /// operator's SMS provider and templates.

@@ -1,27 +1,24 @@
 //! The JSON type for what an agenda item means.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use serde::Deserialize;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::fund::ShareBasis;
 use yepiao_assembly::meaning;
+use yepiao_macros::response;
 
 /// The effect of an agenda item, independent of its wording. Fields that do not apply to the item's
 /// subject are ignored.
-#[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
+#[response]
+#[derive(Clone, Copy, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ItemMeaning {
     /// For `property_company`: what is decided if the item passes, which determines the committee's
     /// duties. `plan` settles only how a company will be chosen. The default is `hire` for a
     /// choice. For a matter it is `other`, which leaves the follow-up to the committee.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     company_decision: Option<CompanyDecision>,
     /// For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
     /// requires an attachment, and no shares are calculated. This field is required if the item has
     /// attachments, and is `area` by default otherwise.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     share_basis: Option<ShareBasis>,
 }
 

@@ -29,13 +29,12 @@ pub mod tasks;
 pub mod unusual_values;
 pub mod voters;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::delivery::Failure as MessageFailure;
 use yepiao_assembly::notice;
 use yepiao_election::language::Text;
 use yepiao_election::weight::Weight;
 use yepiao_flows::Refusal;
+use yepiao_macros::{request, response};
 use yepiao_store::Timestamp;
 use yepiao_store::owners::message;
 use yepiao_store::owners::message::{MessageStatus, Topic};
@@ -44,8 +43,7 @@ use crate::Rfc3339;
 use crate::state::clock::{parse_time_field, to_rfc3339};
 
 /// A number of people and the total area that they own, in 0.01 m².
-#[derive(Serialize, ToSchema)]
-#[schema(as = Counted)]
+#[response(as = Counted)]
 pub struct PeopleAndArea {
     pub people: u64,
     pub area: u64,
@@ -58,14 +56,12 @@ impl From<Weight> for PeopleAndArea {
 }
 
 /// An SMS message and its delivery state.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Message {
     id: String,
     /// The message's template, which shows what the message is about.
     template: Topic,
     /// The recipient's id. Missing if the message is a one-time code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     recipient: Option<String>,
     /// The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
     /// the carrier, `delivered` to the phone, or `failed`.
@@ -77,8 +73,6 @@ pub struct Message {
     /// being sent.
     failures: i64,
     /// Why sending failed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     because: Option<MessageFailure>,
     created_at: Rfc3339,
 }
@@ -99,8 +93,7 @@ impl From<message::Message> for Message {
 }
 
 /// The announcement of a random draw, which either orders candidates or breaks a tie.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub struct NewLot {
     /// The source of the seed: something that everybody can look up, but nobody knows yet.
     #[schema(
@@ -123,8 +116,7 @@ impl NewLot {
 }
 
 /// The seed of a random draw.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub struct NewSeed {
     /// The seed, written in exactly the announced format.
     #[schema(min_length = 1, max_length = 200, example = "03 08 11 19 25 31 + 07")]
@@ -132,8 +124,7 @@ pub struct NewSeed {
 }
 
 /// A part of a notice.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Text)]
+#[response(as = Text)]
 pub struct NoticePart {
     /// Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
     /// `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`

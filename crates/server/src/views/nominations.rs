@@ -1,14 +1,13 @@
 //! Nominations as listed on the My Home page.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::voting::convening::nominations::ListedNomination;
+use yepiao_macros::response;
 use yepiao_store::voting::nomination::NominationStatus;
 
 use crate::{Rfc3339, to_rfc3339};
 
 /// An owner's newest nomination in one poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct OwnNominationRow {
     /// The poll's id.
     poll: String,

@@ -1,23 +1,17 @@
 //! Subdistrict offices and districts.
 
-use serde::Serialize;
-use utoipa::ToSchema;
+use yepiao_macros::response;
 use yepiao_store::accounts::office::{Office, OfficeKind};
 
 /// A subdistrict office 街道 or a district 区.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SupervisingOffice)]
+#[response(as = SupervisingOffice)]
 pub struct OfficeView {
     id: String,
     kind: OfficeKind,
     name: String,
     /// The id of a subdistrict office's district.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     district: Option<String>,
     /// The address at which owners can visit the office.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     address: Option<String>,
 }
 

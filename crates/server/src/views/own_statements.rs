@@ -1,11 +1,10 @@
 //! An owner's own issues and objections, and their follow-up comments.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::governance::issues::approval::HeldReplies;
 use yepiao_flows::governance::issues::own::OwnIssue;
 use yepiao_flows::owners::raisers::Addition;
 use yepiao_flows::voting::results::own_objections::OwnObjection;
+use yepiao_macros::{request, response};
 use yepiao_store::governance::issue::{IssueState, Party};
 use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
@@ -13,21 +12,16 @@ use zeroize::Zeroizing;
 use crate::{Rfc3339, to_rfc3339};
 
 /// An issue or an objection to a consultation, as shown to the owner who raised it.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OwnIssue)]
+#[response(as = OwnIssue)]
 pub struct OwnIssueView {
     number: i64,
     /// The id of the consultation, if the issue is an objection to one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     list: Option<String>,
     at: Rfc3339,
     state: IssueState,
     overdue: bool,
     withdrawn: bool,
     /// The staff's summary. Missing until they accept the issue.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     summary: Option<String>,
     /// The owner's original text, including any follow-up comments.
     #[schema(value_type = String)]
@@ -35,8 +29,6 @@ pub struct OwnIssueView {
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
     /// The newest reply that was not taken down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reply: Option<LatestIssueReply>,
     /// Whether staff have taken down the newest reply.
     is_last_reply_taken_down: bool,
@@ -45,7 +37,7 @@ pub struct OwnIssueView {
 }
 
 /// A reply from the property company that staff have not approved yet.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct HeldReply {
     /// Its position among the issue's replies, from 1.
     reply: i64,
@@ -59,7 +51,7 @@ impl HeldReply {
 }
 
 /// The latest reply to an issue.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct LatestIssueReply {
     party: Party,
     /// Whether staff entered it on the party's behalf (代录).
@@ -99,8 +91,7 @@ impl From<OwnIssue> for OwnIssueView {
 }
 
 /// An objection to a poll, as the objector sees it.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OwnObjection)]
+#[response(as = OwnObjection)]
 pub struct OwnObjectionView {
     /// The poll's id.
     poll: String,
@@ -115,11 +106,7 @@ pub struct OwnObjectionView {
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
     /// The decision. This field and `answer` are missing until the objection is answered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     decision: Option<ObjectionDecision>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     answer: Option<String>,
 }
 
@@ -141,8 +128,7 @@ impl From<OwnObjection> for OwnObjectionView {
 }
 
 /// A follow-up comment on your own issue or objection, or the withdrawal of an objection.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub struct NewAddition {
     /// The comment, which is appended to the original text with today's date and is not published.
     /// Optional for a withdrawal.

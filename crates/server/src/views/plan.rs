@@ -1,14 +1,13 @@
 //! A poll's proposed schedule and its warnings, as shown in the timeline and in the preview of a
 //! step.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::plan::Stage;
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::guidance::review::{Concern, WarnedStep};
+use yepiao_macros::response;
 
 use crate::Rfc3339;
 use crate::http::problem;
@@ -16,7 +15,7 @@ use crate::state::clock::to_rfc3339;
 use crate::views::polls::BilingualText;
 
 /// One phase of a poll with its actual or proposed dates. All dates are local.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct PlanStage {
     state: Phase,
     /// The day on which the poll reached this state. For a future state, the day on which the poll
@@ -25,17 +24,14 @@ pub struct PlanStage {
     #[schema(format = Date)]
     from: String,
     /// For `nominating`, the day of `open-nomination`, on which the reviews begin.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     reviews_from: Option<String>,
     /// The last day for posting this phase's notice at all places.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     post_by: Option<String>,
     /// The last day of the publication, nomination or voting period. For `filed`, this is the
     /// filing deadline. Missing if the day has passed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     until: Option<String>,
     /// Whether the dates may still change, because the rule set has no holiday calendar for them.
     provisional: bool,
@@ -61,7 +57,7 @@ impl PlanStage {
 }
 
 /// A warning about a step. It does not block the step.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct StepWarning {
     /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
     /// `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
@@ -76,21 +72,13 @@ pub struct StepWarning {
     /// A description of the problem.
     words: BilingualText,
     /// The consequences of the problem, and what to do about it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     advice: Option<BilingualText>,
     /// The step that the warning applies to. Missing if the warning is about a general duty and
     /// applies to every step.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     step: Option<WarnedStep>,
     /// The kind of notice that the warning is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     notice: Option<NoticeKind>,
     /// The deadline for fixing the problem.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     due: Option<Rfc3339>,
     /// Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
     /// has left the state in which it should have been posted.

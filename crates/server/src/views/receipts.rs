@@ -1,15 +1,14 @@
 //! The JSON types for the evidence of consultations and petitions.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::governance::lists::receipts::IssuedReceipt;
 use yepiao_flows::governance::lists::signed_end::EndSummary;
+use yepiao_macros::response;
 
 use crate::{Rfc3339, to_rfc3339};
 
 /// The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
 /// what the service accepted.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct ListReceipt {
     /// The entry's number in the consultation or petition, starting at 1.
     number: i64,
@@ -20,8 +19,6 @@ pub struct ListReceipt {
     key: String,
     /// The canonical JSON whose leaf hash is in the note. Present only if the API response already
     /// reveals the entry's content.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     line: Option<String>,
 }
 
@@ -32,7 +29,7 @@ impl From<IssuedReceipt> for ListReceipt {
 }
 
 /// The final signed tally of a consultation or petition.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct ListSignedEnd {
     /// SHA-256 of the signed text.
     digest: String,

@@ -1,15 +1,14 @@
 //! A request for a slip or a paper ballot, as its owner sees it.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::voting::balloting::casting::request_states::{RequestProgress, RequestState};
 use yepiao_flows::voting::balloting::casting::requests::Way;
+use yepiao_macros::response;
 
 use crate::{Rfc3339, to_rfc3339};
 
 /// The status of a request for a slip or a paper ballot. It does not reveal whether the household
 /// has voted.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct OwnRequest {
     /// The poll's id.
     poll: String,
@@ -17,28 +16,18 @@ pub struct OwnRequest {
     state: RequestState,
     since: Rfc3339,
     /// The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     due: Option<Rfc3339>,
     /// When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
     /// the state `delivered`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     issued_at: Option<Rfc3339>,
     /// Whether voting has ended or was cancelled.
     voting_over: bool,
     /// The name of the canvasser who will come. Missing if the building has none, or if no visit is
     /// pending.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     canvasser: Option<String>,
     /// The name of the poll's contact.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     contact_name: Option<String>,
     /// The phone number of the poll's contact.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     contact_phone: Option<String>,
 }
 

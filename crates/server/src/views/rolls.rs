@@ -6,6 +6,7 @@ use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAd
 use yepiao_election::weight::Weight;
 use yepiao_flows::owners::rolls::{official_totals, unknown};
 use yepiao_flows::voting::balloting::late_owners::Disclosure;
+use yepiao_macros::{query_params, response};
 
 use crate::Rfc3339;
 use crate::http::page::{PageQuery, parse_cursor_key};
@@ -58,7 +59,8 @@ impl From<Unit> for UnitAddress {
 }
 
 /// The address of a unit.
-#[derive(Clone, Serialize, ToSchema)]
+#[response]
+#[derive(Clone)]
 pub struct Address {
     /// The building (楼栋).
     building: String,
@@ -75,7 +77,8 @@ impl From<UnitAddress> for Address {
 }
 
 /// A number of people and the total area that they own.
-#[derive(Clone, Copy, Serialize, ToSchema)]
+#[response]
+#[derive(Clone, Copy)]
 pub struct Weights {
     people: u64,
     /// Area in 0.01 m².
@@ -97,7 +100,7 @@ pub fn serde_name(value: impl Serialize) -> String {
 }
 
 /// A voter as shown on the public roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct RollVoter {
     /// The voter's number on the roll, starting at 1. Voters are ordered by their first unit.
     number: u32,
@@ -108,12 +111,11 @@ pub struct RollVoter {
     /// Whether the owner is unknown and has to register before voting. If so, `name` is a
     /// placeholder.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     is_owner_unknown: bool,
 }
 
 /// A flat whose owners were identified or changed after the announcement.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct LateOwner {
     /// The flat.
     unit: Address,
@@ -124,7 +126,6 @@ pub struct LateOwner {
     /// Whether an old or new owner's name is also listed for another flat. Votes are neither split
     /// nor merged after the announcement.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     involves_other_flats: bool,
 }
 
@@ -142,7 +143,7 @@ impl From<Disclosure> for LateOwner {
 }
 
 /// A unit of a voter.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollVoterUnit {
     #[serde(flatten)]
     unit: Address,
@@ -154,7 +155,6 @@ struct RollVoterUnit {
     /// Whether the unit was added or corrected after the roll was published. This field appears
     /// only on the public roll.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     corrected: bool,
 }
 
@@ -187,23 +187,20 @@ impl RollVoter {
 }
 
 /// How a unit changed between two versions of the roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct RollChange {
     #[serde(flatten)]
     unit: Address,
     /// The unit before the change. Missing if the unit was added.
-    #[serde(skip_serializing_if = "Option::is_none")]
     before: Option<PublicUnit>,
     /// The unit after the change. Missing if the unit was removed.
-    #[serde(skip_serializing_if = "Option::is_none")]
     after: Option<PublicUnit>,
     /// The names of the unit's properties that changed.
     facets: Vec<Facet>,
 }
 
 /// A unit as shown on the public roll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = UnitShown)]
+#[response(as = UnitShown)]
 struct PublicUnit {
     #[serde(rename = "use")]
     purpose: UnitUse,
@@ -229,8 +226,7 @@ impl From<Change> for RollChange {
 }
 
 /// Query parameters for filtering a list of voters.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 pub struct VotersQuery {
     /// The unit's building (楼栋), written in any format.

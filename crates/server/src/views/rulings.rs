@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::results::rulings::{self, RulingKind, RulingState};
+use yepiao_macros::response;
 
 use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
@@ -20,7 +21,7 @@ pub struct AnnulmentOrder {
 }
 
 /// A ruling on a poll's result.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct ResultRuling {
     number: i64,
     kind: RulingKind,
@@ -32,22 +33,14 @@ pub struct ResultRuling {
     witnesses: Vec<String>,
     /// Whether broken seals made a recount impossible.
     seals_broken: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     order: Option<AnnulmentOrder>,
     /// The number of the ruling that this one revokes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     revokes: Option<i64>,
     /// The proposer's name at the time.
     proposed_by: String,
     proposed_at: Rfc3339,
     /// The second person's name at the time.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     confirmed_by: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     confirmed_at: Option<Rfc3339>,
 }
 
@@ -75,7 +68,7 @@ impl From<rulings::Ruling> for ResultRuling {
 }
 
 /// Why you cannot confirm a ruling, or count with a colleague.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct RulingObstacle {
     /// The error code that the attempt would return.
     code: String,

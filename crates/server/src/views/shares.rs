@@ -1,17 +1,16 @@
 //! Each unit's share (分摊) of the costs proposed in a poll.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::fund::Cost;
 use yepiao_election::roll::{UnitAddress, UnitUse};
 use yepiao_flows::voting::convening::shares::{ShareTable, UnitShares, VoterShare};
+use yepiao_macros::response;
 
 use crate::http::page::Page;
 use crate::views::rolls::Address;
 
 /// The costs of a poll, and a page of the units over which they are split by area. All shares are
 /// estimates.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Shares {
     costs: Vec<SharedCost>,
     /// The total area of all units in scope, including parking spaces, in 0.01 m².
@@ -23,13 +22,11 @@ pub struct Shares {
 }
 
 /// The cost of a proposal or an offer.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SharedCost {
     /// The position of the question, from 0.
     item: usize,
     /// The position of the offer, from 0. Missing for a matter.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     offer: Option<usize>,
     /// The matter's title or the offer's name.
     name: String,
@@ -38,7 +35,7 @@ struct SharedCost {
 }
 
 /// A unit with its shares.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct UnitShare {
     #[serde(flatten)]
     unit: Address,
@@ -81,13 +78,11 @@ impl Shares {
 }
 
 /// A voter's estimated share of the cost of a proposal or an offer.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct OwnShare {
     /// The position of the question, from 0.
     item: usize,
     /// The position of the offer, from 0. Missing for a matter.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     offer: Option<usize>,
     /// The total for all of the voter's units, in fen.
     amount: u64,
@@ -95,7 +90,7 @@ pub struct OwnShare {
 }
 
 /// The share of one of a voter's units.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnUnitShare {
     #[serde(flatten)]
     unit: Address,

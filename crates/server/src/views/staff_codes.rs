@@ -1,13 +1,12 @@
 //! Verification codes sent to staff members.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::owners::codes::staff::IssuedCode;
+use yepiao_macros::response;
 
 use crate::{Rfc3339, to_rfc3339};
 
 /// Confirms that a verification code was sent by SMS.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct StaffCodeSent {
     /// The last four digits of the recipient's phone number.
     phone_end: String,

@@ -2,17 +2,16 @@
 
 use std::collections::HashMap;
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::governance::take_downs::{self, Mark};
 use yepiao_flows::{Context, Result};
+use yepiao_macros::response;
 use yepiao_store::governance::take_down::{Ground, Scope};
 
 use crate::{Rfc3339, to_rfc3339};
 
 /// A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct TakeDownMark {
     /// The take-down's id.
     id: String,
@@ -23,27 +22,21 @@ pub struct TakeDownMark {
     /// consultation's title and questions. `replaced`: the text was replaced with a new one.
     scope: Scope,
     /// The reason for the take-down, if one was given.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ground: Option<Ground>,
     /// Whether it was undone, so that the text is public again.
     undone: bool,
     /// The last time that a take-down of this text was undone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     put_back: Option<PutBack>,
     /// The roles that can currently undo the take-down. A supervisor or operator who is also the
     /// chair or a member is treated as the chair or a member.
     undoable_by: Vec<Enterer>,
     /// When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
     /// `undoable_by`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     staff_undo_until: Option<Rfc3339>,
 }
 
 /// When a text was restored (恢复), and by which role.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PutBack {
     at: Rfc3339,
     by: Enterer,

@@ -1,19 +1,17 @@
 //! Tasks as shown in a community's task list and an office's overview.
 
 use jiff::civil::Date;
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::duties::Duty;
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::upkeep::tasks::{Area, Task, Urgency};
+use yepiao_macros::response;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::views::law::Citation;
 use crate::views::polls::BilingualText;
 
 /// A task that can be done now in a community.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EstateTask)]
+#[response(as = EstateTask)]
 pub struct CommunityTask {
     /// A stable key that is unique within the community. It is the same for every caller and in the
     /// office's overview.
@@ -25,14 +23,11 @@ pub struct CommunityTask {
     area: Area,
     title: BilingualText,
     /// The name of the related poll, meeting or period, in Chinese.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     about: Option<String>,
     /// A one-line explanation of why the task matters or how to do it.
     hint: BilingualText,
     /// Additional explanations. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     details: Vec<BilingualText>,
     /// The label of the task's button.
     button: BilingualText,
@@ -40,21 +35,14 @@ pub struct CommunityTask {
     /// the task is only a suggestion or a notification.
     urgency: Urgency,
     /// A short description of when the task is due or how long it has been pending.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     when: Option<BilingualText>,
     /// The last day (inclusive), in the community's time zone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     due: Option<String>,
     /// The days from today until `due`. Negative if it is overdue.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     days_left: Option<i64>,
     /// The legal source of the deadline. Missing if the deadline comes from the community's own
     /// schedule.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     law: Option<Citation>,
     /// The number of pending items.
     count: i64,
@@ -67,26 +55,16 @@ pub struct CommunityTask {
     /// Whether `screen` is relative to `poll`.
     of_poll: bool,
     /// The id of the related poll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// Distinguishes tasks of the same kind. This is a duty's subject, a notice's kind or a
     /// member's id.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     subject: Option<String>,
     /// The poll step that completes the task.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     step: Option<StepAction>,
     /// The id of the committee member that the task concerns.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     member: Option<String>,
     /// The duty that the caller can mark as done, identified together with `subject`. Missing if
     /// the task cannot be marked as done manually.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     tickable_duty: Option<Duty>,
     /// Whether the work happens outside Yepiao, so that the task only has to be marked as done.
     only_tick: bool,

@@ -1,13 +1,12 @@
 //! The JSON types that show an owner's registrations, slip and paper ballots to staff.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::owners::claims::find_due_day;
 use yepiao_flows::voting::balloting::opening::deliveries::{
     DeliveryRecord, SlipSummary, State as SlipState,
 };
 use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::paper::{PaperState, PaperSummary};
+use yepiao_macros::{request, response};
 use yepiao_store::owners::claim;
 use yepiao_store::owners::claim::{Basis, ClaimStatus, RejectionReason};
 use yepiao_store::voting::paper::InvalidReason;
@@ -18,7 +17,7 @@ use crate::state::clock::to_rfc3339;
 use crate::views::rolls::{Address, Unit};
 
 /// An owner registration, without personal data.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Claim {
     id: String,
     /// The reference number that was given to the claimant.
@@ -29,20 +28,13 @@ pub struct Claim {
     /// Whether the request only changes the phone number.
     is_phone_change: bool,
     /// The deadline for the staff's reply. Present only for a pending phone number change.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     due_on: Option<String>,
     created_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     decided_at: Option<Rfc3339>,
     /// The reason for a rejection.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<RejectionReason>,
     /// The version of the roll that contains the confirmed claim.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     roll: Option<String>,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
@@ -68,8 +60,7 @@ impl From<claim::Claim> for Claim {
 }
 
 /// A voter with the state of their slip.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SlipListed)]
+#[response(as = SlipListed)]
 pub struct SlipListItem {
     /// The voter's number on the roll.
     number: i64,
@@ -88,8 +79,7 @@ pub struct SlipListItem {
 }
 
 /// A delivery record.
-#[derive(Serialize, ToSchema)]
-#[schema(as = DeliveryListed)]
+#[response(as = DeliveryListed)]
 struct DeliveryListItem {
     id: String,
     how: DeliveryMethod,
@@ -103,8 +93,6 @@ struct DeliveryListItem {
     current: bool,
     /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it
     /// is correct.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_back: Option<CorrectionReason>,
 }
 
@@ -142,26 +130,17 @@ impl From<SlipSummary> for SlipListItem {
 }
 
 /// A paper ballot and its state.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PaperListed)]
+#[response(as = PaperListed)]
 pub struct PaperListItem {
     /// The serial on the envelope: `ABCD-EFGH`.
     serial: String,
     /// The voter's number on the roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     number: Option<i64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     room: Option<String>,
     /// The address in `room`, split into its components.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     address: Option<Address>,
     state: PaperState,
     /// Why the paper ballot is invalid.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     because: Option<InvalidReason>,
 }
 
@@ -180,9 +159,7 @@ impl From<PaperSummary> for PaperListItem {
 }
 
 /// A filter for voters. If no condition is set, it matches all voters.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = VoterFilter)]
+#[request(as = VoterFilter)]
 pub struct VoterQuery {
     #[schema(max_length = 40)]
     building: Option<String>,

@@ -21,7 +21,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// A signed checkpoint of a community's notice board. The formats are specified in
 /// `docs/spec/evidence.md`.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardCheckpoint {
     /// The community's public key. It also verifies the receipts and signed tallies of lists.
     key: String,
@@ -51,7 +51,7 @@ impl BoardCheckpoint {
 }
 
 /// The whole log of a community's board.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardLeaves {
     head: BoardCheckpoint,
     /// The canonical JSON of each leaf that the checkpoint covers, oldest first.
@@ -59,11 +59,8 @@ struct BoardLeaves {
 }
 
 /// Get the community's key and the newest checkpoint of its board.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/checkpoint",
-    responses((status = 200, description = "The signed checkpoint", body = BoardCheckpoint))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/checkpoint")]
+#[responds(200, "The signed checkpoint", BoardCheckpoint)]
 fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
@@ -75,11 +72,8 @@ fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> Pending
 /// Get all leaves of the board's log, with their checkpoint.
 ///
 /// An older checkpoint, such as the one on a printed notice, must match a prefix of these leaves.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/log",
-    responses((status = 200, description = "The log", body = BoardLeaves))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/log")]
+#[responds(200, "The log", BoardLeaves)]
 fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
@@ -99,16 +93,8 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 /// The file contains the entry and the board's signed log. For the result of a consultation, it
 /// also contains the signed tally and the hashes of the responses. Check it with `yepiao verify` or
 /// at `/verify`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/{entry}/evidence",
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/{entry}/evidence")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_entry_evidence(call: Call, path: PathParams<EntryPath>) -> Answer {
     let zip_future = call.query_anonymous_value(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;

@@ -43,8 +43,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// A new entry for the notice board.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewBoardEntry {
     #[schema(value_type = EntryKind)]
     kind: String,
@@ -82,11 +81,9 @@ struct NewBoardEntry {
 }
 
 /// A change to a poll that a board entry announces.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewPollNews {
     /// The poll's id.
-    #[schema(value_type = String)]
     poll: PollId,
     /// What has happened to the poll.
     change: PollChange,
@@ -99,12 +96,9 @@ impl From<NewPollNews> for PollNews {
 }
 
 /// The final cost of a project that the owners approved.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewFinalSum)]
+#[request(as = NewFinalSum)]
 struct NewFinalCost {
     /// The id of the poll that approved the project. Its result must be final.
-    #[schema(value_type = String)]
     poll: PollId,
     /// The index of the item on the poll's agenda, from 0.
     item: u16,
@@ -140,31 +134,26 @@ impl NewBoardEntry {
 }
 
 /// A draft entry to check before posting.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct BoardWords {
     /// The entry's title and text.
     text: String,
 }
 
 /// Details that the author should review before posting an entry.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardPreview {
     /// The first 10 phone, ID and bank card numbers in the text, as they are written there.
     numbers: Vec<String>,
 }
 
 /// Default values for a new entry.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardDefaults {
     /// The suggested signer.
     signer: Convener,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     last_accounts: Option<LastAccounts>,
     /// The period whose accounts are due. Missing if none are.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     due_accounts: Option<BoardPeriod>,
     /// The approved projects whose final cost can be split between the units.
     works: Vec<ApprovedProject>,
@@ -172,13 +161,11 @@ struct BoardDefaults {
     relayed: Vec<RelayedSigner>,
     /// The subdistrict office's name as it appears in a signature.
     street_signature: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     adopted_rules: Option<AdoptedRules>,
 }
 
 /// A draft entry with all rules that polls have adopted since the rules were last posted.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AdoptedRules {
     title: String,
     text: String,
@@ -186,15 +173,14 @@ struct AdoptedRules {
 
 /// A signer on whose behalf the caller would post (代录), and the caller's role as shown on the
 /// entry.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RelayedSigner {
     signer: Convener,
     by: Enterer,
 }
 
 /// A project whose cost was approved in a poll with a final result.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CarriedWork)]
+#[response(as = CarriedWork)]
 struct ApprovedProject {
     poll: String,
     poll_title: String,
@@ -207,15 +193,8 @@ struct ApprovedProject {
 }
 
 /// List the entries of the notice board, including the notices of the community's polls.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/board",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<BoardFeedItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/board")]
+#[responds(200, "A page, newest first", inline(Page<BoardFeedItem>))]
 fn list_board(call: StaffCall, query: QueryParams<BoardQuery>) -> PendingAnswer {
     call.query(move |ctx, access| reply::json(200, &query.load_page(ctx, access.community())?))
 }
@@ -224,16 +203,8 @@ fn list_board(call: StaffCall, query: QueryParams<BoardQuery>) -> PendingAnswer 
 ///
 /// The entry is public immediately and cannot be edited. To correct it, post a new entry with
 /// `corrects`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/board",
-    responses((
-        status = 201,
-        description = "Posted",
-        body = BoardEntry,
-        headers(("Location" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/board")]
+#[responds(201, "Posted", BoardEntry, headers("Location"))]
 fn post_entry(
     call: StaffCall,
     path: PathParams<CommunityPath>,
@@ -254,11 +225,8 @@ fn post_entry(
 ///
 /// Nothing is stored. Only an ID card number prevents posting, because a notice may legitimately
 /// include an office's phone number or bank account.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/board/preview",
-    responses((status = 200, description = "What was found", body = BoardPreview))
-)]
+#[route(POST, "/api/v1/communities/{community}/board/preview")]
+#[responds(200, "What was found", BoardPreview)]
 fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> PendingAnswer {
     call.query(move |_, _| {
         let BoardWords { text } = body.read()?;
@@ -272,11 +240,8 @@ fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> Pe
 }
 
 /// Get default values for a new entry: the signer, the latest accounts and the approved projects.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/board/defaults",
-    responses((status = 200, description = "Default values for a new entry", body = BoardDefaults))
-)]
+#[route(GET, "/api/v1/communities/{community}/board/defaults")]
+#[responds(200, "Default values for a new entry", BoardDefaults)]
 fn show_board_defaults(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let works = approved_costs::list_approved_costs(ctx, access.community())?.into_iter().map(
@@ -322,16 +287,8 @@ fn show_board_defaults(call: StaffCall) -> PendingAnswer {
 
 /// Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of
 /// its key.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/board/poster",
-    responses((
-        status = 200,
-        description = "HTML, one A4 page",
-        body = String,
-        content_type = "text/html"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/board/poster")]
+#[responds(200, "HTML, one A4 page", "text/html")]
 fn print_stair_poster(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
@@ -341,11 +298,8 @@ fn print_stair_poster(call: StaffCall) -> PendingAnswer {
 }
 
 /// Get an entry of the board.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/board/{entry}",
-    responses((status = 200, description = "The entry", body = BoardEntry))
-)]
+#[route(GET, "/api/v1/communities/{community}/board/{entry}")]
+#[responds(200, "The entry", BoardEntry)]
 fn show_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
@@ -354,11 +308,8 @@ fn show_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
 }
 
 /// Get an entry as A4 pages to print.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/board/{entry}/print",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/board/{entry}/print")]
+#[responds(200, "HTML", "text/html")]
 fn print_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {

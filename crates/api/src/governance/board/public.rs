@@ -33,20 +33,18 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of an entry's attachment.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct EntryAnnexPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The entry's id.
-    #[param(value_type = String)]
     entry: BoardEntryId,
     /// SHA-256 of the file, as in the entry.
     sha256: String,
 }
 
 /// A community in the public list of communities.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CommunityInList {
     id: String,
     name: String,
@@ -54,39 +52,29 @@ struct CommunityInList {
 }
 
 /// The overview at the top of a community's public page.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PublicEstate)]
+#[response(as = PublicEstate)]
 struct PublicCommunity {
     id: String,
     name: String,
     address: String,
     /// The number of owners on the newest roll. Missing if there is no roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     owners: Option<u64>,
     /// The number of buildings on the newest roll. Missing if there is no roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     buildings: Option<usize>,
     /// The community's public polls, newest first.
     polls: Vec<CommunityPoll>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     last_accounts: Option<LastAccounts>,
     /// The periods lost to backup restores in the last year, oldest first. Missing if there were
     /// none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lost_periods: Option<Vec<LostPeriod>>,
     /// The deadline for staff to answer a phone number change that is requested now.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     phone_change_due: Option<String>,
 }
 
 /// The period between a backup and its restore. List responses, signatures, withdrawals, issues and
 /// board entries from this period may be lost.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct LostPeriod {
     from: Rfc3339,
     until: Rfc3339,
@@ -105,40 +93,31 @@ impl From<lost_periods::LostPeriod> for LostPeriod {
 }
 
 /// A public poll of a community.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EstatePoll)]
+#[response(as = EstatePoll)]
 struct CommunityPoll {
     id: String,
     /// The poll's title. If only some buildings or stairwells vote, their names follow.
     title: String,
     state: Phase,
     /// When voting begins. Missing until the date is announced.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     opens: Option<Rfc3339>,
     /// When voting ends. Missing until the date is announced.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     closes: Option<Rfc3339>,
     /// Whether the voting period passed without the poll being opened. The state stays `announced`
     /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     never_began: bool,
     /// Whether voting did not begin at the announced time, or will not begin automatically because
     /// the notice was posted late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     start_delayed: bool,
     /// The day after the notice period ends, when the chair can open voting. Present only if the
     /// notice was posted late.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     expected_start: Option<String>,
     /// Whether the count has left every question undecided. Such a poll still becomes final, but
     /// there is no result to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     decided_nothing: bool,
 }
 
@@ -146,16 +125,9 @@ struct CommunityPoll {
 ///
 /// Owners can find their community here even if its committee has published nothing. `q` searches
 /// names and addresses.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities",
-    operation_id = "list_estates",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<CommunityInList>)
-    ))
-)]
+#[route(GET, "/api/v1/public/communities")]
+#[operation_id = "list_estates"]
+#[responds(200, "A page, oldest first", inline(Page<CommunityInList>))]
 fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -171,12 +143,9 @@ fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswe
 }
 
 /// Get a community with its public polls and its latest accounts.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}",
-    operation_id = "show_estate",
-    responses((status = 200, description = "The community", body = PublicCommunity))
-)]
+#[route(GET, "/api/v1/public/communities/{community}")]
+#[operation_id = "show_estate"]
+#[responds(200, "The community", PublicCommunity)]
 fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let Community { id, name, address, created_at, .. } =
@@ -223,15 +192,8 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 }
 
 /// List the entries of a community's notice board, including the notices of its polls.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<BoardFeedItem>)
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board")]
+#[responds(200, "A page, newest first", inline(Page<BoardFeedItem>))]
 fn list_public_board(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -244,11 +206,8 @@ fn list_public_board(
 }
 
 /// Get an entry of a community's board.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/{entry}",
-    responses((status = 200, description = "The entry", body = BoardEntry))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/{entry}")]
+#[responds(200, "The entry", BoardEntry)]
 fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
@@ -260,11 +219,8 @@ fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 /// Download the exact bytes of an entry.
 ///
 /// The entry's `digest` is the SHA-256 of these bytes.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/{entry}/frozen",
-    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/{entry}/frozen")]
+#[responds(200, "Canonical JSON (RFC 8785)", Object)]
 fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
@@ -273,16 +229,8 @@ fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnsw
 }
 
 /// Get an entry as printable A4 pages, including each unit's share if it reports a final cost.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/{entry}/print",
-    responses((
-        status = 200,
-        description = "An HTML page with a print button",
-        body = String,
-        content_type = "text/html"
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/{entry}/print")]
+#[responds(200, "An HTML page with a print button", "text/html")]
 fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
@@ -300,15 +248,8 @@ fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer 
 /// List each unit's share of the final cost that an entry reports.
 ///
 /// The list contains no names. After the poll's data are erased, the status is `410`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/{entry}/shares",
-    responses((
-        status = 200,
-        description = "A page, ordered by building, stairwell and room",
-        body = Shares
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/{entry}/shares")]
+#[responds(200, "A page, ordered by building, stairwell and room", Shares)]
 fn list_final_shares(
     call: Call,
     path: PathParams<EntryPath>,
@@ -340,17 +281,9 @@ fn list_final_shares(
 }
 
 /// Download an attachment of an entry.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}")]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "The file", "image/jpeg", "application/pdf", headers("ETag"))]
 async fn download_entry_annex(call: Call, path: PathParams<EntryAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;

@@ -16,19 +16,16 @@ use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::EntryState;
 
 /// Path parameters of an entry.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub(super) struct EntryPath {
     /// The community's id.
-    #[param(value_type = String)]
     pub(super) community: CommunityId,
     /// The entry's id.
-    #[param(value_type = String)]
     pub(super) entry: BoardEntryId,
 }
 
 /// Query parameters for listing the notice board.
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardQuery {
     /// Only entries of this kind. The notices of polls count as `notice`, and their results also as
@@ -79,24 +76,17 @@ impl BoardQuery {
 }
 
 /// An item on the notice board: either a board entry or a notice of one of the community's polls.
-#[derive(Serialize, ToSchema)]
-#[schema(as = BoardLine)]
+#[response(as = BoardLine)]
 pub(super) struct BoardFeedItem {
     /// The entry's id. Missing for a poll's notice.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     id: Option<String>,
     /// For a poll's notice, the poll's id. Missing until the poll has a public page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     kind: EntryKind,
     state: EntryState,
     /// The title. Empty if the entry was taken down, unless the service generated it.
     title: String,
     /// For a poll's notice, the poll's title. Present with `poll`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll_title: Option<String>,
     /// Whether this item announces or corrects a poll's result.
     poll_result: bool,
@@ -108,21 +98,14 @@ pub(super) struct BoardFeedItem {
     corrected: bool,
     /// Present and true if this entry corrects an earlier one, which often has the same title.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     correction: bool,
     /// Who wrote the entry. Missing for a poll's notice.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     origin: Option<Origin>,
     /// The role of the person who entered the item on behalf of another body (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Whether this is a manually written entry that resembles the result of a vote.
     typed_result: bool,
     /// The signing body. Present only for a manually written entry that has `relayed_by`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signer: Option<String>,
 }
 
@@ -233,7 +216,7 @@ impl From<BoardAccounts> for Accounts {
 }
 
 /// The financial accounts of the latest period.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct LastAccounts {
     /// The id of the board entry that published these accounts.
     entry: String,
@@ -243,8 +226,6 @@ pub(super) struct LastAccounts {
     changed: bool,
     /// The id of the earliest entry whose opening balance differs from the previous period's
     /// closing balance. Until it is corrected, the balances in `accounts` may be wrong.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     mismatched_entry: Option<String>,
 }
 
@@ -270,7 +251,7 @@ impl LastAccounts {
 }
 
 /// The final cost of a project that the owners approved. Amounts are in fen (0.01 yuan).
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardSettlement {
     poll: String,
     /// The index of the item on the poll's agenda, from 0.
@@ -288,7 +269,7 @@ impl From<Settlement> for BoardSettlement {
 }
 
 /// The content of a board entry.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardContent {
     title: String,
     /// The text, with one paragraph per line.
@@ -297,27 +278,17 @@ struct BoardContent {
     signature: String,
     /// The posting date, formatted for printing.
     date: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     period: Option<BoardPeriod>,
     /// Empty once the files are taken down.
     annexes: Vec<Annex>,
     /// The digests of the documents that the entry refers to.
     names: Vec<String>,
     /// A route on the community's page that shows more details, without the leading `#/`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     link: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     accounts: Option<BoardAccounts>,
     /// The closing balance of the previous period. Present only if it differs from `opening`,
     /// because that period was corrected or posted later.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     previous_closing: Option<i64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     settlement: Option<BoardSettlement>,
 }
 
@@ -344,28 +315,18 @@ impl BoardContent {
 }
 
 /// The figures of an entry, without any text written by staff.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoardFigures {
     /// The title. Empty unless the service generated it.
     title: String,
     /// The totals of a consultation, or the votes of a meeting. Otherwise empty.
     text: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     period: Option<BoardPeriod>,
     /// A route on the community's page that shows more details, without the leading `#/`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     link: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     accounts: Option<BoardAccounts>,
     /// The closing balance of the previous period, if it differs from `opening`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     previous_closing: Option<i64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     settlement: Option<BoardSettlement>,
 }
 
@@ -382,7 +343,7 @@ impl BoardFigures {
 }
 
 /// An entry of the community's board (公告栏).
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct BoardEntry {
     id: String,
     /// The entry's number. Each community counts from 1, and skips numbers only after a restore.
@@ -392,41 +353,25 @@ pub(super) struct BoardEntry {
     /// SHA-256 of the entry's content as it was posted.
     digest: String,
     posted_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_down_at: Option<Rfc3339>,
     /// The id of the entry that this one replaces.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     corrects: Option<String>,
     /// The id of the entry that replaces this one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     corrected_by: Option<String>,
     /// Missing if the entry was taken down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     content: Option<BoardContent>,
     /// Whether staff wrote the entry (`typed`) or the service generated it. A `result` or `setting`
     /// entry cannot be corrected or taken down.
     origin: Origin,
     /// The role of the person who posted the entry on behalf of another body (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Whether this is a manually written entry that resembles the result of a vote.
     typed_result: bool,
     /// Present if the entry or its files were taken down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// The parts of the entry that stay public after a take-down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     remainder: Option<BoardFigures>,
     /// The originally posted accounts or final cost, if this correction changes the figures.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     first_figures: Option<BoardFigures>,
 }
 

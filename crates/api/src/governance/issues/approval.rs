@@ -6,8 +6,7 @@ use yepiao_server::prelude::*;
 use crate::governance::issues::{IssuePath, parse_number};
 
 /// The reply to publish.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ReplyApproval {
     /// Its position among the issue's replies, from 1.
     #[schema(minimum = 1)]
@@ -24,11 +23,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Read it first with `POST …/look`. To reject it, take it down. Nothing changes if the reply is
 /// already public or was taken down. Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/issues/{issue}/approvals",
-    responses((status = 204, description = "The reply no longer awaits approval"))
-)]
+#[route(POST, "/api/v1/communities/{community}/issues/{issue}/approvals")]
+#[responds(204, "The reply no longer awaits approval")]
 fn approve_issue_reply(
     call: StaffCall,
     path: PathParams<IssuePath>,

@@ -5,15 +5,14 @@ use yepiao_server::prelude::*;
 use yepiao_store::accounts::company_staff::CompanyAccount;
 
 /// Path parameters of an account of the property company.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct CompanyAccountPath {
     /// The account's id.
-    #[param(value_type = String)]
     account: AccountId,
 }
 
 /// An account of an employee of the property company.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CompanyStaffMember {
     /// The account's id.
     account: String,
@@ -31,15 +30,8 @@ pub(super) fn routes(router: &mut Router) {
 /// List the property company's accounts.
 ///
 /// Canvassers may not use this endpoint.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/company-staff",
-    responses((
-        status = 200,
-        description = "A page, ordered by account",
-        body = inline(Page<CompanyStaffMember>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/company-staff")]
+#[responds(200, "A page, ordered by account", inline(Page<CompanyStaffMember>))]
 fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -57,11 +49,8 @@ fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingA
 /// Remove an account from the property company.
 ///
 /// This takes effect immediately. Only the chair and operators may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/company-staff/{account}",
-    responses((status = 204, description = "Removed"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/company-staff/{account}")]
+#[responds(204, "Removed")]
 fn remove_company_staff(call: StaffCall, path: PathParams<CompanyAccountPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         company::remove_account(ctx, access, &path.account)?;

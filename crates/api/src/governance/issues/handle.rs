@@ -18,19 +18,17 @@ use crate::governance::issues::{
 };
 
 /// Path parameters of an issue's photo.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct IssuePhotoPath {
     /// The issue's number.
     #[param(value_type = i64, minimum = 1)]
     issue: String,
     /// The photo's id.
-    #[param(value_type = String)]
     picture: FileId,
 }
 
 /// Query parameters of the list of issues.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct IssueQuery {
     /// The id of a consultation. If given, only the objections to that consultation are returned.
@@ -48,26 +46,20 @@ struct IssueQuery {
 }
 
 /// An issue as the staff and the property company see it.
-#[derive(Serialize, ToSchema)]
-#[schema(as = HandledIssue)]
+#[response(as = HandledIssue)]
 struct StaffIssue {
     #[serde(flatten)]
     public: PublicIssue,
     /// The reporter's masked name, for example `王**`. The property company does not get it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     name: Option<String>,
     /// When the reporter last added to the text, if they did.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     added_at: Option<Rfc3339>,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
 }
 
 /// A page of issues, with the counts for all pages.
-#[derive(Serialize, ToSchema)]
-#[schema(as = HandledIssues)]
+#[response(as = HandledIssues)]
 struct StaffIssuePage {
     #[serde(flatten)]
     #[schema(inline)]
@@ -77,7 +69,7 @@ struct StaffIssuePage {
 
 /// The reporter's details and text. The property company gets empty strings for details that the
 /// reporter did not share.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct IssueDetails {
     name: String,
     room: String,
@@ -95,14 +87,11 @@ struct IssueDetails {
     held_replies: Vec<HeldReply>,
     /// The deadline that applies if the issue disputes information which the property company has
     /// disclosed. Missing unless local law sets such a deadline.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     disclosure_due: Option<DueDay>,
 }
 
 /// The summary, responsible party and deadline of an issue. All three are published.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct IssueAssignment {
     /// A summary without names.
     #[schema(min_length = 1, max_length = 200, example = "8 栋屋顶漏水")]
@@ -119,8 +108,7 @@ struct IssueAssignment {
 }
 
 /// A progress report or the final answer.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewIssueReply {
     #[schema(min_length = 1, max_length = 2000)]
     text: String,
@@ -134,8 +122,7 @@ struct NewIssueReply {
 }
 
 /// A meeting, consultation or poll of the same community that resulted from an issue.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewIssueLink {
     /// `meeting`, `list` or `poll`.
     #[schema(example = "list")]
@@ -171,11 +158,8 @@ fn respond_with_issue(ctx: &mut Context<'_>, access: &IssueAccess, row: Issue) -
 ///
 /// The chair, members and supervisors get all issues. The property company gets only those assigned
 /// to it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/issues",
-    responses((status = 200, description = "A page, newest first", body = StaffIssuePage))
-)]
+#[route(GET, "/api/v1/communities/{community}/issues")]
+#[responds(200, "A page, newest first", StaffIssuePage)]
 fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         if let Some(list) = query.list.as_ref().filter(|_| !access.is_company()) {
@@ -200,16 +184,8 @@ fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> 
 }
 
 /// Get an issue, without the reporter's text and personal details.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/issues/{issue}",
-    responses((
-        status = 200,
-        description = "The issue",
-        body = StaffIssue,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/issues/{issue}")]
+#[responds(200, "The issue", StaffIssue, headers("ETag"))]
 fn show_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let row = issues::find_issue(ctx, access, parse_number(&path.issue)?)?;
@@ -221,11 +197,8 @@ fn show_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> Pend
 ///
 /// The access is recorded in the audit log. The property company may do this until the issue is
 /// closed.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/issues/{issue}/look",
-    responses((status = 200, description = "The reporter's details and text", body = IssueDetails))
-)]
+#[route(POST, "/api/v1/communities/{community}/issues/{issue}/look")]
+#[responds(200, "The reporter's details and text", IssueDetails)]
 fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let handle::IssueDetails { statement, shares, photos, held_replies, disclosure_due } =
@@ -249,17 +222,8 @@ fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> P
 /// Download an issue's photo.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
-    responses((
-        status = 200,
-        description = "The photo",
-        body = Vec<u8>,
-        content_type = "application/octet-stream",
-        headers(("Content-Disposition" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/issues/{issue}/photos/{picture}")]
+#[responds(200, "The photo", "application/octet-stream", headers("Content-Disposition"))]
 async fn download_issue_photo(
     call: StaffCall<IssueAccess>,
     path: PathParams<IssuePhotoPath>,
@@ -280,17 +244,9 @@ async fn download_issue_photo(
 /// Accept an issue, or change its summary, responsible party or deadline.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/issues/{issue}/assignment",
-    params(("If-Match" = String, Header, description = "The issue's version, in quotation marks")),
-    responses((
-        status = 200,
-        description = "Assigned",
-        body = StaffIssue,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/communities/{community}/issues/{issue}/assignment")]
+#[header("If-Match", "The issue's version, in quotation marks")]
+#[responds(200, "Assigned", StaffIssue, headers("ETag"))]
 fn assign_issue(
     call: StaffCall,
     path: PathParams<IssuePath>,
@@ -316,16 +272,8 @@ fn assign_issue(
 ///
 /// If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
 /// withdrawn. The reporter is notified by SMS if a suitable template is registered.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/issues/{issue}/replies",
-    responses((
-        status = 200,
-        description = "Stored",
-        body = StaffIssue,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/issues/{issue}/replies")]
+#[responds(200, "Stored", StaffIssue, headers("ETag"))]
 fn reply_to_issue(
     call: StaffCall<IssueAccess>,
     path: PathParams<IssuePath>,
@@ -342,11 +290,8 @@ fn reply_to_issue(
 /// Link an issue to a meeting, consultation or poll that resulted from it.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/issues/{issue}/links",
-    responses((status = 200, description = "Linked", body = StaffIssue, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/issues/{issue}/links")]
+#[responds(200, "Linked", StaffIssue, headers("ETag"))]
 fn link_issue(
     call: StaffCall,
     path: PathParams<IssuePath>,

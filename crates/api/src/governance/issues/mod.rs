@@ -26,10 +26,9 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of an issue.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct IssuePath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The issue's number.
     #[param(value_type = i64, minimum = 1)]
@@ -42,12 +41,10 @@ fn parse_number<T: std::str::FromStr>(text: &str) -> Result<T, Error> {
 }
 
 /// The public view of an issue.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicIssue {
     number: i64,
     /// The id of the consultation, if the issue is an objection to one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     list: Option<String>,
     /// When the issue was raised.
     at: Rfc3339,
@@ -56,27 +53,18 @@ struct PublicIssue {
     state: IssueState,
     /// When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
     /// `party` if it was never accepted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     withdrawn_at: Option<Rfc3339>,
     /// A summary written by staff. Missing while the issue is `new`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     summary: Option<String>,
     /// Present if staff have replaced the summary.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     summary_replaced: Option<TakeDownMark>,
     /// The responsible party. Missing while the issue is `new`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     party: Option<Party>,
     /// The deadline for the answer.
     #[schema(format = Date)]
     due: String,
     /// The deadline that the issue had when it was raised. Present only if staff have changed it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     first_due: Option<String>,
     overdue: bool,
     /// Whether the issue is still unanswered after `first_due`. Extending the deadline does not
@@ -86,14 +74,13 @@ struct PublicIssue {
     replies: Vec<IssueReply>,
     /// The texts of the replies that await approval. Present only if you send the issue's secret.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     held_replies: Vec<HeldReply>,
     /// The meetings, named lists and polls that resulted from the issue.
     links: Vec<IssueLink>,
 }
 
 /// A public progress report or the final answer.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct IssueReply {
     /// When the reply was recorded.
     at: Rfc3339,
@@ -101,27 +88,20 @@ struct IssueReply {
     /// Whether staff entered the reply on behalf of another party (代录).
     relayed: bool,
     /// The role that entered a relayed reply.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Says who took the text down, and when.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// Present and true until staff approve this reply from the property company, or take it down.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     awaits_approval: bool,
     /// Missing if staff took the text down, or have not approved it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     text: Option<String>,
     /// Whether this reply closed the issue.
     closes: bool,
 }
 
 /// A meeting, consultation or poll that resulted from an issue.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct IssueLink {
     kind: LinkKind,
     id: String,
@@ -129,14 +109,11 @@ struct IssueLink {
     stage: LinkStage,
     /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the
     /// cancellation.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entry: Option<String>,
 }
 
 /// The number of issues across all pages.
-#[derive(Serialize, ToSchema)]
-#[schema(as = IssueFigures)]
+#[response(as = IssueFigures)]
 struct IssueCounts {
     /// The number of issues that are not closed.
     open: i64,
@@ -144,8 +121,6 @@ struct IssueCounts {
     waiting: i64,
     closed: i64,
     /// The number of withdrawn objections to the list, if any. `closed` includes them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     withdrawn: Option<i64>,
 }
 

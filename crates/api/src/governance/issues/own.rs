@@ -10,7 +10,7 @@ use yepiao_server::views::own_statements::{NewAddition, OwnIssueView};
 use crate::governance::issues::{IssuePath, parse_number};
 
 /// An owner's issues and objections to named lists.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnIssues {
     /// Newest first.
     items: Vec<OwnIssueView>,
@@ -27,16 +27,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
 /// your name and number.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/owner/issues",
-    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((
-        status = 200,
-        description = "The issues, including your original text",
-        body = OwnIssues
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/owner/issues")]
+#[header("Yepiao-Secret", "The owner's pass")]
+#[responds(200, "The issues, including your original text", OwnIssues)]
 fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -53,12 +46,9 @@ fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 /// Add to your own issue, or withdraw your objection to a consultation.
 ///
 /// Both are possible until the issue is closed. Somebody else's issue gives `404`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/issues/{issue}/additions",
-    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 204, description = "Stored"))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/issues/{issue}/additions")]
+#[header("Yepiao-Secret", "The owner's pass")]
+#[responds(204, "Stored")]
 async fn add_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewAddition>) -> Answer {
     call.check_attempt_limit()?;
     let pass = call.secret();

@@ -17,8 +17,7 @@ use crate::governance::issues::{
 };
 
 /// Query parameters of the public list of issues.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct PublicIssueQuery {
     /// The id of a consultation, to get the objections to it. If omitted, the community's general
@@ -36,8 +35,7 @@ struct PublicIssueQuery {
 /// A new issue. The text and the personal details are not published. Without an owner's pass,
 /// `name`, `room` and `contact` are required, and are not checked against the owner roll. With a
 /// pass they are taken from the roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct IssueBody {
     /// To object to a published consultation, give its id.
     #[schema(value_type = Option<String>)]
@@ -63,7 +61,7 @@ struct IssueBody {
 }
 
 /// The number and secret of an issue that was just raised.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RaisedIssue {
     /// The issue's number. Replies are published under it.
     number: i64,
@@ -74,7 +72,7 @@ struct RaisedIssue {
 }
 
 /// A page of issues, with the counts for all pages.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicIssues {
     #[serde(flatten)]
     #[schema(inline)]
@@ -94,11 +92,8 @@ pub(super) fn routes(router: &mut Router) {
 /// List a community's issues, or the objections to a consultation.
 ///
 /// Issues that staff have not accepted yet are counted but not listed.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/issues",
-    responses((status = 200, description = "A page, newest first", body = PublicIssues))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/issues")]
+#[responds(200, "A page, newest first", PublicIssues)]
 fn list_public_issues(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -131,17 +126,9 @@ fn list_public_issues(
 }
 
 /// Get an issue with its public replies.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/issues/{issue}",
-    params((
-        "Yepiao-Secret" = Option<String>,
-        Header,
-        nullable = false,
-        description = "The issue's secret, to read the replies that await approval"
-    )),
-    responses((status = 200, description = "The issue", body = PublicIssue))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/issues/{issue}")]
+#[optional_header("Yepiao-Secret", "The issue's secret, to read the replies that await approval")]
+#[responds(200, "The issue", PublicIssue)]
 fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
     let secret = call.secret();
     call.query_anonymous(move |ctx| {
@@ -155,17 +142,9 @@ fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 ///
 /// Anybody may do this, including people outside the buildings that the consultation covers. An
 /// exact duplicate of an issue that is not accepted yet gets the existing number.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/issues",
-    params((
-        "Yepiao-Secret" = Option<String>,
-        Header,
-        nullable = false,
-        description = "An owner's pass, to raise it as that owner"
-    )),
-    responses((status = 201, description = "Number and secret", body = RaisedIssue))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/issues")]
+#[optional_header("Yepiao-Secret", "An owner's pass, to raise it as that owner")]
+#[responds(201, "Number and secret", RaisedIssue)]
 async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<IssueBody>) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Issue);
@@ -186,17 +165,10 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
 ///
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while
 /// the issue is not closed. Location and camera data are removed. Photos are not published.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/issues/{issue}/photos",
-    params(("Yepiao-Secret" = String, Header, description = "The issue's secret")),
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The photo"
-    ),
-    responses((status = 204, description = "Stored"))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/issues/{issue}/photos")]
+#[header("Yepiao-Secret", "The issue's secret")]
+#[accepts("The photo")]
+#[responds(204, "Stored")]
 async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     let secret = call.secret();

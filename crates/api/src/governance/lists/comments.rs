@@ -8,34 +8,26 @@ use yepiao_server::views::lists::ListPath;
 use yepiao_server::views::take_downs::TakeDownMark;
 
 /// A comment on a draft, without the owner's name.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct ListComment {
     /// The comment's number, from 1, in order of arrival.
     number: i64,
     /// The number of the paragraph, from 1. Missing if the comment is about the whole draft.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     paragraph: Option<i64>,
     /// The staff and the author get the original text. Everybody else gets the published text.
     text: String,
     /// When the comment was made.
     at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     answer: Option<ListCommentAnswer>,
     /// Present if the published text or the answer was taken down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
 }
 
 /// The public answer to a comment.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListCommentAnswer {
     /// Whether the comment was adopted (采纳).
     adopted: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<String>,
     /// The published text of the comment.
     text: String,
@@ -60,7 +52,7 @@ impl From<Comment> for ListComment {
 }
 
 /// Comments in the order of arrival.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListComments {
     /// The number of comments received, including unanswered ones.
     received: usize,
@@ -84,8 +76,7 @@ impl ListComments {
 }
 
 /// The staff's answer to a comment.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewListCommentAnswer {
     /// Whether the comment was adopted (采纳).
     adopted: bool,
@@ -101,10 +92,9 @@ struct NewListCommentAnswer {
 }
 
 /// Path parameters of a comment.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct CommentPath {
     /// The list's id.
-    #[param(value_type = String)]
     list: NamedListId,
     /// The comment's number.
     comment: i64,
@@ -121,11 +111,8 @@ pub(super) fn routes(router: &mut Router) {
 /// Read all comments on a draft.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/comments",
-    responses((status = 200, description = "The comments", body = ListComments))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/comments")]
+#[responds(200, "The comments", ListComments)]
 async fn list_comments(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_value(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;
@@ -138,11 +125,8 @@ async fn list_comments(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 /// Answer a comment, and publish the comment with its answer.
 ///
 /// This also works after the list is closed. A second answer replaces the first.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer",
-    responses((status = 200, description = "Answered", body = ListComment))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer")]
+#[responds(200, "Answered", ListComment)]
 fn answer_comment(
     call: StaffCall,
     path: PathParams<CommentPath>,
@@ -160,11 +144,8 @@ fn answer_comment(
 }
 
 /// List the answered comments on a draft.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists/{list}/comments",
-    responses((status = 200, description = "The comments", body = ListComments))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists/{list}/comments")]
+#[responds(200, "The comments", ListComments)]
 fn list_public_comments(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;

@@ -10,7 +10,7 @@ use crate::governance::lists::close_due_lists;
 
 /// The hashes that the service has stored for a receipt. They come from the database while the list
 /// is open, and from the signed tally afterwards.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListReceiptStatus {
     title: String,
     purpose: Purpose,
@@ -22,19 +22,15 @@ struct ListReceiptStatus {
     opening: String,
     /// The hash of the response with the receipt's number, in hexadecimal. Missing if there is no
     /// such response.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     line: Option<String>,
     /// Whether another response or a withdrawal from the same voter has replaced this one. Missing
     /// after the list has ended, or if the service does not have the response.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     is_replaced: Option<bool>,
     restores: Vec<ListRestore>,
 }
 
 /// A backup restore that happened while the list was open.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListRestore {
     /// The time of the restore in milliseconds since 1970, as in the signed tally.
     at: i64,
@@ -56,16 +52,8 @@ pub(super) fn routes(router: &mut Router) {
 /// The file contains the signed tally and the salted hashes of the responses. If the list has a
 /// result, it also contains the board entry and the board's log. It lets you check that a receipt
 /// is included, without revealing any names or answers.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists/{list}/evidence.zip",
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists/{list}/evidence.zip")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     let file_future = call.query_anonymous_value(move |ctx| {
@@ -80,16 +68,8 @@ async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Ans
 /// In addition to the public data, the file contains the responses with names and answers, the
 /// voters and the table, so that verifiers can recount the result. The download is recorded in the
 /// audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/evidence.zip",
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/evidence.zip")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_full_evidence(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let file_future = call.write_value(move |ctx, access| {
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
@@ -102,20 +82,9 @@ async fn download_full_evidence(call: StaffCall, path: PathParams<ListPath>) -> 
 ///
 /// This works for lists and petitions, even while they are open. Compare the two hashes with those
 /// in the receipt.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/receipt-status",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The receipt's whole note, in base64url without padding"
-    )),
-    responses((
-        status = 200,
-        description = "The stored hashes for the receipt",
-        body = ListReceiptStatus
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/receipt-status")]
+#[header("Yepiao-Secret", "The receipt's whole note, in base64url without padding")]
+#[responds(200, "The stored hashes for the receipt", ListReceiptStatus)]
 fn show_receipt_status(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let encoded_note = call.secret();
     call.query_anonymous(move |ctx| {

@@ -20,12 +20,13 @@ use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 
 /// A free-text comment by an owner.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[response]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct ListRemark {
     /// The number of the draft's paragraph, from 1. Missing if the comment is about the whole text.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, minimum = 1)]
+    #[serde(default)]
+    #[schema(minimum = 1)]
     paragraph: Option<u32>,
     #[schema(max_length = 1000)]
     text: String,
@@ -44,8 +45,7 @@ impl From<OwnerComment> for ListRemark {
 }
 
 /// A response (line) that staff enter on behalf of an owner.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewListLine {
     /// A random id that the client generates.
     #[schema(pattern = "^[0-9a-f]{32}$")]
@@ -137,7 +137,7 @@ impl NewListLine {
 }
 
 /// A voter of a list. Shows whether the voter has responded, but not the answers.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListHousehold {
     /// The voter's key. It stays the same when other flats of the roll change.
     voter: String,
@@ -156,16 +156,10 @@ struct ListHousehold {
     has_phone: bool,
     answered: bool,
     /// How the voter's valid response was collected.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     way: Option<Way>,
     /// When the voter's valid response was signed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     at: Option<Rfc3339>,
     /// How the withdrawal was collected, if the voter's latest response is a withdrawal.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     withdrawn: Option<Way>,
 }
 
@@ -197,8 +191,7 @@ impl From<Household> for ListHousehold {
 }
 
 /// Query parameters for finding households.
-#[derive(Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct HouseholdQuery {
     /// Returns only the voters of this flat, or of this building, stairwell or room, in any
     /// spelling: `3-1-0501`, `三栋一单元`, `501`.
@@ -207,7 +200,7 @@ struct HouseholdQuery {
 }
 
 /// The voters of a list, in the order of the roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListHouseholds {
     /// The server's current time, so that a phone can correct for a wrong clock.
     now: Rfc3339,
@@ -215,8 +208,7 @@ struct ListHouseholds {
 }
 
 /// The result of recording an owner's response to a list.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EnteredListLine)]
+#[response(as = EnteredListLine)]
 struct LineEntryResult {
     /// The id that the client sent.
     id: String,
@@ -226,13 +218,11 @@ struct LineEntryResult {
     told: bool,
     household: ListHousehold,
     /// The receipt, which the owner can also fetch with a pass.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     receipt: Option<ListReceipt>,
 }
 
 /// One response (line) of a voter, with the owner's name.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListLine {
     id: String,
     /// The voter's key.
@@ -252,8 +242,6 @@ struct ListLine {
     withdraws: bool,
     /// Whether staff have corrected this response because of a data entry error.
     mistyped: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     comment: Option<ListRemark>,
     way: Way,
     /// When the owner signed.
@@ -264,19 +252,11 @@ struct ListLine {
     /// instead. `lapsed` means that the signer no longer owns the flat.
     status: Status,
     marks: Vec<LineMark>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signature: Option<String>,
     /// The id of the scan.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     scan: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     agent: Option<String>,
     /// The name of the staff member who entered the response.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entered_by: Option<String>,
 }
 
@@ -318,13 +298,13 @@ impl From<LineDetails> for ListLine {
 }
 
 /// All responses to a list, in order of arrival.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListLines {
     items: Vec<ListLine>,
 }
 
 /// A scan of a signed form or a proxy authorisation.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListScan {
     id: String,
     media: StoredMediaType,
@@ -344,19 +324,17 @@ impl From<File> for ListScan {
 }
 
 /// The scans of a list, oldest first.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListScans {
     items: Vec<ListScan>,
 }
 
 /// Path parameters of a scan.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ScanPath {
     /// The list's id.
-    #[param(value_type = String)]
     list: NamedListId,
     /// The scan's id.
-    #[param(value_type = String)]
     scan: FileId,
 }
 
@@ -375,11 +353,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The result is not paged, so that a phone can store it for visits without a network. Canvassers
 /// get only their own buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/households",
-    responses((status = 200, description = "The voters", body = ListHouseholds))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/households")]
+#[responds(200, "The voters", ListHouseholds)]
 fn list_households(
     call: StaffCall,
     path: PathParams<ListPath>,
@@ -406,11 +381,8 @@ fn list_households(
 /// until the list is closed, at the latest until `entry_ends_at`. It replaces a response that was
 /// signed later only if `corrects` is set. Canvassers may enter responses only for their own
 /// buildings.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/lines",
-    responses((status = 200, description = "The response is stored", body = LineEntryResult))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/lines")]
+#[responds(200, "The response is stored", LineEntryResult)]
 fn enter_line(
     call: StaffCall,
     path: PathParams<ListPath>,
@@ -438,11 +410,8 @@ fn enter_line(
 /// List the responses (lines) to a list, with names and signatures.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/lines",
-    responses((status = 200, description = "The responses", body = ListLines))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/lines")]
+#[responds(200, "The responses", ListLines)]
 async fn list_lines(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_value(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;
@@ -458,16 +427,9 @@ async fn list_lines(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 ///
 /// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Responses refer to the scan by its id. A list
 /// can have up to 500 scans.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/scans",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The PDF or picture"
-    ),
-    responses((status = 201, description = "Stored", body = ListScan))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/scans")]
+#[accepts("The PDF or picture")]
+#[responds(201, "Stored", ListScan)]
 async fn upload_scan(call: StaffCall, path: PathParams<ListPath>, payload: Payload) -> Answer {
     let id = path.list.clone();
     let access_check =
@@ -483,11 +445,8 @@ async fn upload_scan(call: StaffCall, path: PathParams<ListPath>, payload: Paylo
 }
 
 /// List the scans of a list.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/scans",
-    responses((status = 200, description = "The scans", body = ListScans))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/scans")]
+#[responds(200, "The scans", ListScans)]
 fn list_scans(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;
@@ -498,15 +457,8 @@ fn list_scans(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 /// Download a scan.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/scans/{scan}")]
+#[responds(200, "The file", "image/jpeg", "application/pdf")]
 async fn download_scan(call: StaffCall, path: PathParams<ScanPath>) -> Answer {
     let scan_future = call.write_value(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;

@@ -23,8 +23,7 @@ use yepiao_server::views::lists::{ListPath, ListQuestion, ListView, TotalsView};
 const DEFAULT_DAYS: u16 = 7;
 
 /// The content of a new or changed consultation.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewNamedList {
     /// The kind of list. `petition` is not allowed, because only owners can open one.
     purpose: Purpose,
@@ -98,14 +97,13 @@ impl NewNamedList {
 }
 
 /// The newest 200 lists, newest first.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NamedLists {
     items: Vec<ListView>,
 }
 
 /// A request to cancel a list.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ListCancellation {
     /// The reason for the cancellation. It is published.
     #[schema(min_length = 1, max_length = 500)]
@@ -160,11 +158,8 @@ fn respond_with_lists(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Repl
 }
 
 /// List the named lists of a community.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists",
-    responses((status = 200, description = "The lists", body = NamedLists))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists")]
+#[responds(200, "The lists", NamedLists)]
 async fn list_lists(call: StaffCall, path: PathParams<CommunityPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query(move |ctx, access| {
@@ -178,16 +173,8 @@ async fn list_lists(call: StaffCall, path: PathParams<CommunityPath>) -> Answer 
 ///
 /// A consultation is independent of any poll. A community can have at most 30 consultations that
 /// are drafts or running.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists",
-    responses((
-        status = 201,
-        description = "The draft",
-        body = ListView,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists")]
+#[responds(201, "The draft", ListView, headers("ETag"))]
 fn create_list(call: StaffCall, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let convener = draft::find_default_convener(ctx, access.community())?;
@@ -198,11 +185,8 @@ fn create_list(call: StaffCall, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> P
 }
 
 /// Get a consultation.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}",
-    responses((status = 200, description = "The list", body = ListView, headers(("ETag" = String))))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}")]
+#[responds(200, "The list", ListView, headers("ETag"))]
 async fn show_list(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query(move |ctx, access| {
@@ -213,12 +197,9 @@ async fn show_list(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 }
 
 /// Change the draft of a consultation.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/lists/{list}",
-    params(("If-Match" = String, Header, description = "The list's version, in quotation marks")),
-    responses((status = 200, description = "Changed", body = ListView, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}/lists/{list}")]
+#[header("If-Match", "The list's version, in quotation marks")]
+#[responds(200, "Changed", ListView, headers("ETag"))]
 fn update_list(
     call: StaffCall,
     path: PathParams<ListPath>,
@@ -238,11 +219,8 @@ fn update_list(
 }
 
 /// Delete the draft of a consultation.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/lists/{list}",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/lists/{list}")]
+#[responds(204, "Deleted")]
 fn delete_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
@@ -255,16 +233,8 @@ fn delete_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 ///
 /// After this, the content cannot be changed. A recorded vote opens automatically after the notice
 /// period in the community's rules. Other consultations open immediately.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/publish",
-    responses((
-        status = 200,
-        description = "Published",
-        body = ListView,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/publish")]
+#[responds(200, "Published", ListView, headers("ETag"))]
 fn publish_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let mut list = lists::lock_for_staff(ctx, access, &path.list)?;
@@ -280,11 +250,8 @@ fn publish_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 /// if every voter has responded. Removing non-responding owners from the roll does not satisfy this
 /// condition. A list closes automatically at `entry_ends_at`, after which this request simply
 /// returns it with its totals.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/close",
-    responses((status = 200, description = "Closed", body = ListView, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/close")]
+#[responds(200, "Closed", ListView, headers("ETag"))]
 fn close_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let mut list = lists::lock_for_ending(ctx, access, &path.list)?;
@@ -298,16 +265,8 @@ fn close_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 /// The list stays public with the reason, and gets no `totals`. A recorded vote in which owners
 /// have voted publishes its `head_count`, also on the board. It cannot be cancelled after
 /// `closes_at`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/cancel",
-    responses((
-        status = 200,
-        description = "Cancelled",
-        body = ListView,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/cancel")]
+#[responds(200, "Cancelled", ListView, headers("ETag"))]
 fn cancel_list(
     call: StaffCall,
     path: PathParams<ListPath>,
@@ -323,11 +282,8 @@ fn cancel_list(
 /// Get the current totals of a list.
 ///
 /// The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/progress",
-    responses((status = 200, description = "The totals", body = TotalsView))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/progress")]
+#[responds(200, "The totals", TotalsView)]
 fn show_progress(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;

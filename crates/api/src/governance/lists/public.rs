@@ -16,22 +16,18 @@ use crate::governance::lists::lines::ListRemark;
 use crate::governance::lists::{NamedLists, close_due_lists, respond_with_lists};
 
 /// Path parameters of an attachment of a list.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ListAnnexPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The list's id.
-    #[param(value_type = String)]
     list: NamedListId,
     /// SHA-256 of the file, as in the list.
     sha256: String,
 }
 
 /// An owner's response to a list.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewOwnLine)]
+#[request(as = NewOwnLine)]
 struct NewResponse {
     /// A random id that the client generates. Sending the same id again has no effect.
     #[schema(pattern = "^[0-9a-f]{32}$")]
@@ -50,16 +46,13 @@ struct NewResponse {
 }
 
 /// The owner's flats, latest response and comments in a list.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OwnList)]
+#[response(as = OwnList)]
 struct MyParticipation {
     /// The flats for which the owner answers.
     units: Vec<Address>,
     /// The area in 0.01 m².
     area: u64,
     /// The latest response, even if a co-owner or staff entered it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
@@ -71,21 +64,16 @@ struct MyParticipation {
     left_out: bool,
     /// These flats' share of the cost in a recorded vote, in fen (0.01 yuan). Returned only for GET
     /// requests, and only if cost shares have been saved.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     share: Option<u64>,
 }
 
 /// A voter's latest response.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OwnLine)]
+#[response(as = OwnLine)]
 struct MyResponse {
     answers: Vec<Option<usize>>,
     /// The indexes of all chosen options for each question. `answers` contains only the first
     /// option.
     choices: Vec<Vec<usize>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     comment: Option<ListRemark>,
     way: Way,
     /// When the owner signed.
@@ -134,11 +122,8 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the published lists of a community.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists",
-    responses((status = 200, description = "The lists", body = NamedLists))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists")]
+#[responds(200, "The lists", NamedLists)]
 async fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_anonymous(move |ctx| {
@@ -149,11 +134,8 @@ async fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> Answe
 }
 
 /// Get a published list.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists/{list}",
-    responses((status = 200, description = "The list", body = ListView))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists/{list}")]
+#[responds(200, "The list", ListView)]
 async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_anonymous(move |ctx| {
@@ -164,17 +146,9 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
 }
 
 /// Download an attachment of a published list.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}")]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "The file", "image/jpeg", "application/pdf", headers("ETag"))]
 async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {
         Ok(lists::find_public_attachment(ctx, &path.community, &path.list, &path.sha256)?)
@@ -187,16 +161,9 @@ async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Ans
 ///
 /// A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
 /// remembered sign-in.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists/{list}/own",
-    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((
-        status = 200,
-        description = "The owner's flats, latest response and comments",
-        body = MyParticipation
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists/{list}/own")]
+#[header("Yepiao-Secret", "The owner's pass")]
+#[responds(200, "The owner's flats, latest response and comments", MyParticipation)]
 fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -217,16 +184,9 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 ///
 /// A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
 /// remembered sign-in, and mark the response as `remembered`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/lists/{list}/own",
-    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((
-        status = 200,
-        description = "The owner's flats, latest response and comments",
-        body = MyParticipation
-    ))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/lists/{list}/own")]
+#[header("Yepiao-Secret", "The owner's pass")]
+#[responds(200, "The owner's flats, latest response and comments", MyParticipation)]
 async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResponse>) -> Answer {
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {

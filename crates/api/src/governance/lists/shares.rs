@@ -11,8 +11,7 @@ use yepiao_server::views::lists::ListPath;
 use yepiao_server::views::rolls::{Address, Unit};
 
 /// A total cost, and the flats that share it.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewListShares {
     /// The total cost in fen (0.01 yuan).
     #[schema(minimum = 1)]
@@ -22,8 +21,7 @@ struct NewListShares {
 }
 
 /// A flat that pays a share of the cost.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ListPayer {
     /// The flat's address, spelled exactly as on the roll.
     unit: Unit,
@@ -40,7 +38,7 @@ impl From<ListPayer> for Payer {
 
 /// The published cost shares. They are given per floor, because a list of paying flats would reveal
 /// who voted in favour.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicListShares {
     /// The total cost in fen (0.01 yuan).
     amount: u64,
@@ -52,11 +50,9 @@ struct PublicListShares {
 }
 
 /// The lowest and the highest amount that a paying flat on one floor pays, in fen (0.01 yuan).
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListFloorShare {
     /// Missing for flats whose room number does not show a floor.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     floor: Option<u16>,
     least: u64,
     most: u64,
@@ -73,16 +69,11 @@ impl From<ShareSummary> for PublicListShares {
 }
 
 /// The data for the form in which staff enter cost shares.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ListSharePlan)]
+#[response(as = ListSharePlan)]
 struct CostShareForm {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     published: Option<PublicListShares>,
     /// The cost mentioned in the list's text, in fen (0.01 yuan). Missing if there is none or it is
     /// ambiguous.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     suggested_amount: Option<u64>,
     /// All flats that the list covers, ordered by address. Empty unless the list is a recorded vote
     /// that is running or has passed.
@@ -91,20 +82,16 @@ struct CostShareForm {
 
 /// A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above
 /// the ground floor.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListFlat {
     unit: Address,
     /// The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops
     /// have one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     floor: Option<u16>,
     /// The flat's relative weight in the split. 100 means one share.
     weight: u64,
     pays: bool,
     /// Whether the owner voted in favour (同意). Present once the vote is closed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     in_favour: Option<bool>,
 }
 
@@ -125,11 +112,8 @@ pub(super) fn routes(router: &mut Router) {
 /// Get the flats of a recorded vote, with their weights for sharing the cost.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/shares",
-    responses((status = 200, description = "The flats", body = CostShareForm))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/shares")]
+#[responds(200, "The flats", CostShareForm)]
 async fn show_list_shares(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let form_future = call.write_value(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;
@@ -148,11 +132,8 @@ async fn show_list_shares(call: StaffCall, path: PathParams<ListPath>) -> Answer
 ///
 /// This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
 /// go to the shares with the largest remainders.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/lists/{list}/shares",
-    responses((status = 200, description = "The published shares", body = PublicListShares))
-)]
+#[route(POST, "/api/v1/communities/{community}/lists/{list}/shares")]
+#[responds(200, "The published shares", PublicListShares)]
 fn save_list_shares(
     call: StaffCall,
     path: PathParams<ListPath>,
@@ -177,11 +158,8 @@ fn save_list_shares(
 /// Get the amount that a flat on each floor pays.
 ///
 /// The status is `404` if no shares are saved, or if the vote failed or was cancelled.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/lists/{list}/shares",
-    responses((status = 200, description = "The shares", body = PublicListShares))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/lists/{list}/shares")]
+#[responds(200, "The shares", PublicListShares)]
 fn show_public_list_shares(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;

@@ -11,13 +11,11 @@ use yepiao_server::state::service::Service;
 use yepiao_server::views::lists::ListPath;
 
 /// Path parameters of a sheet of a list.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ListSheetPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The list's id.
-    #[param(value_type = String)]
     list: NamedListId,
     /// The sheet's name.
     #[param(inline)]
@@ -73,11 +71,8 @@ fn render_sheet(
 /// After the list is closed, the `notice` includes the totals. The `form` is available until the
 /// list is closed, and the `table` afterwards. The table contains names, so each access to it is
 /// recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}")]
+#[responds(200, "HTML", "text/html")]
 async fn print_list_sheet(call: StaffCall, path: PathParams<ListSheetPath>) -> Answer {
     let permission = if matches!(path.sheet, ListSheetName::Table) {
         Permission::SeeLines
@@ -97,15 +92,11 @@ async fn print_list_sheet(call: StaffCall, path: PathParams<ListSheetPath>) -> A
 ///
 /// Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is
 /// recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/table.xlsx",
-    responses((
-        status = 200,
-        description = "A spreadsheet",
-        body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-    ))
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/table.xlsx")]
+#[responds(
+    200,
+    "A spreadsheet",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )]
 async fn export_list_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let service = call.shared_service();

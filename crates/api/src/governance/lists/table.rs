@@ -13,7 +13,7 @@ use yepiao_server::views::rolls::Address;
 use yepiao_store::Timestamp;
 
 /// The voters with a valid response, in the order of the roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListTable {
     /// SHA-256 of `table.csv`.
     digest: String,
@@ -21,7 +21,7 @@ struct ListTable {
 }
 
 /// A voter with a valid response.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ListTableRow {
     units: Vec<Address>,
     name: String,
@@ -79,11 +79,8 @@ async fn load_table_and_log_access(
 /// Read the table of a closed list.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/table",
-    responses((status = 200, description = "The table", body = ListTable))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/table")]
+#[responds(200, "The table", ListTable)]
 async fn show_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let (table, digest) = load_table_and_log_access(&call, path).await?;
     call.to_response(reply::json(200, &ListTable { digest, rows: convert_all(table.rows) }))
@@ -93,11 +90,8 @@ async fn show_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 ///
 /// The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit
 /// log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/lists/{list}/table.csv",
-    responses((status = 200, description = "The file", body = String, content_type = "text/csv"))
-)]
+#[route(GET, "/api/v1/communities/{community}/lists/{list}/table.csv")]
+#[responds(200, "The file", "text/csv")]
 async fn download_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let (table, _) = load_table_and_log_access(&call, path).await?;
     Ok(reply::file("text/csv; charset=utf-8", "table.csv", table.csv.as_bytes()))

@@ -36,27 +36,23 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a meeting.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct MeetingPath {
     /// The meeting's id.
-    #[param(value_type = String)]
     meeting: MeetingId,
 }
 
 /// Path parameters of a scan of a meeting's minutes.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct MeetingScanPath {
     /// The meeting's id.
-    #[param(value_type = String)]
     meeting: MeetingId,
     /// The scan's id.
-    #[param(value_type = String)]
     file: FileId,
 }
 
 /// The date, time, place and agenda of a committee meeting.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct MeetingPlan {
     /// The date of the meeting. It must be within the committee's term, or between its election's
     /// count and the term.
@@ -83,8 +79,7 @@ impl From<MeetingPlan> for PlanInput {
 }
 
 /// The attendance and the votes of a meeting.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct MeetingMinutes {
     /// The ids of the members who attended in person.
     present: Vec<String>,
@@ -100,8 +95,7 @@ struct MeetingMinutes {
     resolutions: Vec<NewResolution>,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewResolution {
     #[schema(min_length = 1, max_length = 500)]
     text: String,
@@ -133,8 +127,7 @@ impl From<MeetingMinutes> for MinutesInput {
     }
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct MeetingCancellation {
     /// The reason for the cancellation. It is published.
     #[schema(min_length = 1, max_length = 200)]
@@ -142,15 +135,8 @@ struct MeetingCancellation {
 }
 
 /// List the committee's meetings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/meetings",
-    responses((
-        status = 200,
-        description = "A page, latest date first",
-        body = inline(Page<MeetingSummary>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/meetings")]
+#[responds(200, "A page, latest date first", inline(Page<MeetingSummary>))]
 fn list_meetings(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -165,16 +151,8 @@ fn list_meetings(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer
 ///
 /// The community must have a committee whose term has not ended. Use a past date to record a
 /// meeting that has already taken place.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/meetings",
-    responses((
-        status = 201,
-        description = "Drafted",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/meetings")]
+#[responds(201, "Drafted", CommitteeMeeting, headers("ETag"))]
 fn create_meeting(call: StaffCall, body: Body<MeetingPlan>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let meeting = plan::create_meeting(ctx, access, &body.read()?.into())?;
@@ -183,15 +161,8 @@ fn create_meeting(call: StaffCall, body: Body<MeetingPlan>) -> PendingAnswer {
 }
 
 /// Count the meetings that each member missed in the last twelve months.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/meetings/attendance",
-    responses((
-        status = 200,
-        description = "The attendance of each member",
-        body = MeetingAttendance
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/meetings/attendance")]
+#[responds(200, "The attendance of each member", MeetingAttendance)]
 fn show_meeting_attendance(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let law_and_date = meetings::load_law_and_date(ctx, access)?;
@@ -225,16 +196,8 @@ fn show_meeting_attendance(call: StaffCall) -> PendingAnswer {
 }
 
 /// Get a meeting of the committee.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/meetings/{meeting}",
-    responses((
-        status = 200,
-        description = "The meeting",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/meetings/{meeting}")]
+#[responds(200, "The meeting", CommitteeMeeting, headers("ETag"))]
 fn show_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let meeting = meetings::load_meeting(ctx, access, &path.meeting)?;
@@ -243,17 +206,9 @@ fn show_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer
 }
 
 /// Change the draft of a meeting.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/meetings/{meeting}",
-    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    responses((
-        status = 200,
-        description = "Changed",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/communities/{community}/meetings/{meeting}")]
+#[header("If-Match", "The meeting's latest ETag")]
+#[responds(200, "Changed", CommitteeMeeting, headers("ETag"))]
 fn update_meeting(
     call: StaffCall,
     path: PathParams<MeetingPath>,
@@ -268,11 +223,8 @@ fn update_meeting(
 }
 
 /// Delete a meeting that has no posted notice and no signed minutes.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/meetings/{meeting}",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/meetings/{meeting}")]
+#[responds(204, "Deleted")]
 fn discard_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         plan::discard_meeting(ctx, access, &path.meeting)?;
@@ -283,17 +235,9 @@ fn discard_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAns
 /// Post the agenda of a meeting on the community's board.
 ///
 /// The meeting's date, time, place and agenda cannot be changed afterwards.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/agenda",
-    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    responses((
-        status = 200,
-        description = "Posted",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/meetings/{meeting}/agenda")]
+#[header("If-Match", "The meeting's latest ETag")]
+#[responds(200, "Posted", CommitteeMeeting, headers("ETag"))]
 fn post_meeting_agenda(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
@@ -303,16 +247,8 @@ fn post_meeting_agenda(call: StaffCall, path: PathParams<MeetingPath>) -> Pendin
 }
 
 /// Cancel a meeting whose agenda is already posted.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/cancel",
-    responses((
-        status = 200,
-        description = "Cancelled",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/meetings/{meeting}/cancel")]
+#[responds(200, "Cancelled", CommitteeMeeting, headers("ETag"))]
 fn cancel_meeting(
     call: StaffCall,
     path: PathParams<MeetingPath>,
@@ -328,17 +264,9 @@ fn cancel_meeting(
 ///
 /// This is possible from the day of the meeting until a scan of the signed minutes is added. The
 /// majority for a resolution is based on all members in office on that day, including absent ones.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    responses((
-        status = 200,
-        description = "Entered",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/communities/{community}/meetings/{meeting}/minutes")]
+#[header("If-Match", "The meeting's latest ETag")]
+#[responds(200, "Entered", CommitteeMeeting, headers("ETag"))]
 fn record_meeting(
     call: StaffCall,
     path: PathParams<MeetingPath>,
@@ -353,11 +281,8 @@ fn record_meeting(
 }
 
 /// Get the minutes of a meeting as printable pages, for the attendees to sign.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    responses((status = 200, description = "A4 pages", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/meetings/{meeting}/minutes")]
+#[responds(200, "A4 pages", "text/html")]
 fn print_meeting_minutes(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
@@ -372,17 +297,9 @@ fn print_meeting_minutes(call: StaffCall, path: PathParams<MeetingPath>) -> Pend
 ///
 /// If any resolution has passed, a scan of the signed minutes is required. The entry lists the
 /// digests of the minutes and the scans. The minutes cannot be changed afterwards.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/notice",
-    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    responses((
-        status = 200,
-        description = "Posted",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/meetings/{meeting}/notice")]
+#[header("If-Match", "The meeting's latest ETag")]
+#[responds(200, "Posted", CommitteeMeeting, headers("ETag"))]
 fn post_meeting_resolutions(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
@@ -395,21 +312,9 @@ fn post_meeting_resolutions(call: StaffCall, path: PathParams<MeetingPath>) -> P
 ///
 /// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are
 /// not published.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/scans",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The scan or photo"
-    ),
-    responses((
-        status = 201,
-        description = "Stored",
-        body = CommitteeMeeting,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/meetings/{meeting}/scans")]
+#[accepts("The scan or photo")]
+#[responds(201, "Stored", CommitteeMeeting, headers("ETag"))]
 async fn add_meeting_scan(
     call: StaffCall,
     path: PathParams<MeetingPath>,
@@ -432,15 +337,8 @@ async fn add_meeting_scan(
 /// Download a scan of the signed minutes.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}")]
+#[responds(200, "The file", "image/jpeg", "application/pdf")]
 async fn download_meeting_scan(call: StaffCall, path: PathParams<MeetingScanPath>) -> Answer {
     let scan_future = call.write_value(move |ctx, access| {
         Ok(minutes::load_scan_and_log_access(ctx, access, &path.meeting, &path.file)?)
@@ -453,16 +351,8 @@ async fn download_meeting_scan(call: StaffCall, path: PathParams<MeetingScanPath
 ///
 /// The file contains the notice of the resolutions, the board's signed log, and the minutes and
 /// scans that the notice refers to. The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/evidence",
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/meetings/{meeting}/evidence")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_meeting_evidence(call: StaffCall, path: PathParams<MeetingPath>) -> Answer {
     let zip_future = call.write_value(move |ctx, access| {
         Ok(evidence::pack_and_log_access(ctx, access, &path.meeting)?)
@@ -473,11 +363,8 @@ async fn download_meeting_evidence(call: StaffCall, path: PathParams<MeetingPath
 /// Delete a scan of the signed minutes.
 ///
 /// Not possible once the resolutions are posted.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}")]
+#[responds(204, "Deleted")]
 fn remove_meeting_scan(call: StaffCall, path: PathParams<MeetingScanPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         minutes::remove_scan(ctx, access, &path.meeting, &path.file)?;

@@ -16,7 +16,7 @@ use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::governance::meeting::MeetingState;
 
 /// The summary of a meeting of the owners' committee.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct MeetingSummary {
     id: String,
     title: String,
@@ -47,7 +47,7 @@ impl From<&Meeting> for MeetingSummary {
 }
 
 /// A meeting of the owners' committee.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct CommitteeMeeting {
     #[serde(flatten)]
     summary: MeetingSummary,
@@ -76,28 +76,20 @@ pub(super) struct CommitteeMeeting {
     deadlines: Vec<MeetingDeadline>,
     /// A preview of the next board entry: the agenda if the meeting is a `draft`, or the
     /// resolutions if it is `held`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next_notice: Option<String>,
     /// The date on which members requested the meeting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     demanded_on: Option<String>,
     /// When the agenda was posted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     called_on: Option<String>,
     /// The id of the board's entry with the agenda.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     agenda_entry: Option<String>,
     /// The id of the board's entry with the resolutions or the cancellation.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     notice_entry: Option<String>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct MeetingMember {
     id: String,
     name: String,
@@ -106,14 +98,12 @@ struct MeetingMember {
     /// Whether the member attended. `false` until the minutes are entered.
     present: bool,
     /// The day on which the member left, if that came before the meeting but was posted after it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     left_on: Option<String>,
 }
 
 /// The number of members who must attend (the quorum), and the number who must vote yes.
-#[derive(Serialize, ToSchema)]
-#[schema(as = MeetingNumbers)]
+#[response(as = MeetingNumbers)]
 struct QuorumAndMajority {
     present: usize,
     agreed: usize,
@@ -121,21 +111,17 @@ struct QuorumAndMajority {
     agreed_of_seats: usize,
     /// The yes votes needed, indexed by the number of members present. Missing where the majority
     /// does not depend on attendance.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     agreed_by_attendance: Option<Vec<usize>>,
     quorum_law: Citation,
     majority_law: Citation,
     /// The article that lets absent members vote in writing or through a proxy. Missing where only
     /// those present can vote.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     absent_votes: Option<Citation>,
 }
 
 /// Keywords that suggest a matter reserved for the owners (Civil Code, Article 278). A text matches
 /// if it contains one of `acts` and one of `objects`.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnersMatterCue {
     acts: Vec<String>,
     objects: Vec<String>,
@@ -149,15 +135,13 @@ impl From<powers::Cue> for OwnersMatterCue {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct MeetingResolution {
     text: String,
     /// The ids of the members who voted yes.
     agreed: Vec<String>,
     /// The ids of the members who voted no. The others who attended have abstained. Missing if it
     /// was not recorded.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     opposed: Option<Vec<String>>,
     /// The result. `passed_with_seats_empty` means that the resolution has a majority of the
     /// current members, but not of all seats.
@@ -167,13 +151,13 @@ struct MeetingResolution {
     owners_matter: bool,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct MeetingScan {
     id: String,
     media: StoredMediaType,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct MeetingDeadline {
     duty: Duty,
     /// The last day of the deadline.
@@ -183,11 +167,9 @@ struct MeetingDeadline {
 }
 
 /// The attendance of the newest committee's members in the last twelve months.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct MeetingAttendance {
     /// Whether the committee's term has ended. Missing if the community has no committee.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     term_has_ended: Option<bool>,
     members: Vec<MemberAbsence>,
     /// The legal source of the limit on absences.
@@ -197,12 +179,11 @@ pub(super) struct MeetingAttendance {
     /// A meeting that members have requested must be held within this many days.
     demand_days: i32,
     /// The deadline of the duty `first_meeting`, while it is open.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     first_meeting_due: Option<String>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct MemberAbsence {
     id: String,
     name: String,

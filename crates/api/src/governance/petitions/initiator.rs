@@ -19,30 +19,25 @@ use crate::governance::petitions::views::{
 };
 
 /// Path parameters of a signature.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct SignaturePath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The petition's id.
-    #[param(value_type = String)]
     petition: NamedListId,
     /// The signature's id.
-    #[param(value_type = String)]
     signature: ListLineId,
 }
 
 /// The phone number that was used to open a petition.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct InitiatorPhone {
     #[schema(value_type = String, max_length = 20)]
     phone: Zeroizing<String>,
 }
 
 /// The initiator's phone number, with the SMS code that it received.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct InitiatorProof {
     #[schema(value_type = String, max_length = 20)]
     phone: Zeroizing<String>,
@@ -56,24 +51,21 @@ struct InitiatorProof {
 }
 
 /// The result of signing in with an initiator's cookie.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RememberedInitiator {
     /// The initiator's pass. Missing if no petition was opened in this browser.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pass: Option<PetitionPass>,
 }
 
 /// An initiator's petitions.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnPetitions {
     /// Newest first.
     items: Vec<PetitionView>,
 }
 
 /// A signature that the initiator has collected.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct CollectedSignature {
     unit: Unit,
     /// The name as written on the roll.
@@ -88,8 +80,7 @@ struct CollectedSignature {
 }
 
 /// The result of entering a collected signature.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EnteredSignature)]
+#[response(as = EnteredSignature)]
 struct SignatureEntryResult {
     /// False if the owner had signed already.
     is_new: bool,
@@ -116,11 +107,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// A code is sent only if this phone number has opened a petition in the community. The reply does
 /// not reveal whether it has.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/initiator/code",
-    responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/initiator/code")]
+#[responds(202, "The code's challenge", PetitionChallenge)]
 async fn request_initiator_code(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -138,11 +126,8 @@ async fn request_initiator_code(
 /// Exchange the SMS code for an initiator's pass.
 ///
 /// The pass is valid for twelve hours.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/initiator/pass",
-    responses((status = 201, description = "The pass", body = PetitionPass))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/initiator/pass")]
+#[responds(201, "The pass", PetitionPass)]
 async fn create_initiator_pass(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -173,17 +158,9 @@ async fn create_initiator_pass(
 /// The pass is valid for twelve hours, and only for the petitions that this browser has opened.
 /// An initiator who was checked in person and has signed out can send the pass from a new check
 /// in the same browser instead.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/initiator/resume",
-    params((
-        "Yepiao-Secret" = Option<String>,
-        Header,
-        nullable = false,
-        description = "The owner's pass from a fresh in-person check"
-    )),
-    responses((status = 200, description = "The pass, if there is one", body = RememberedInitiator))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/initiator/resume")]
+#[optional_header("Yepiao-Secret", "The owner's pass from a fresh in-person check")]
+#[responds(200, "The pass, if there is one", RememberedInitiator)]
 fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_initiator(&call);
     let owner_pass = call.secret();
@@ -201,11 +178,8 @@ fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 }
 
 /// Make this browser forget the petitions that it has opened.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/public/communities/{community}/initiator/resume",
-    responses((status = 204, description = "The cookies are removed"))
-)]
+#[route(DELETE, "/api/v1/public/communities/{community}/initiator/resume")]
+#[responds(204, "The cookies are removed")]
 fn forget_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_initiator(&call);
     call.query_anonymous(move |ctx| {
@@ -217,12 +191,9 @@ fn forget_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 }
 
 /// List the petitions that you have opened.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/initiator/petitions",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "The petitions", body = OwnPetitions))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/initiator/petitions")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(200, "The petitions", OwnPetitions)]
 fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -238,12 +209,9 @@ fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 ///
 /// While `area_is_withheld` is true, a signature has only the flat and the name that were entered
 /// for it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "The petition", body = PetitionDetails))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/initiator/petitions/{petition}")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(200, "The petition", PetitionDetails)]
 fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -253,12 +221,9 @@ fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswe
 }
 
 /// Get the signatures of your own petition as a printable page.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(200, "HTML", "text/html")]
 fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     let service = call.shared_service();
@@ -273,17 +238,9 @@ fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
 /// The file contains roll data about everybody who signed or withdrew. You therefore cannot
 /// download it while `area_is_withheld` is true, or if you removed more than ten signers.
 /// Supervisors can still download it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let file_future = call.query_anonymous_value(move |ctx| {
@@ -298,16 +255,9 @@ async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> An
 /// The initiator keeps the signed sheets and gives them to the subdistrict office (街道). The request
 /// is rejected if the owner has withdrawn by phone, unless staff changed that phone number in the
 /// 90 days before the petition.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((
-        status = 200,
-        description = "Whether the signature is new",
-        body = SignatureEntryResult
-    ))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(200, "Whether the signature is new", SignatureEntryResult)]
 async fn enter_signature(
     call: Call,
     path: PathParams<PetitionPath>,
@@ -336,12 +286,12 @@ async fn enter_signature(
 ///
 /// If the petition has a roll, a signature made by phone can be withdrawn only by the owner who
 /// made it.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "The signature no longer counts"))
+#[route(
+    DELETE,
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}"
 )]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(204, "The signature no longer counts")]
 async fn strike_signature(call: Call, path: PathParams<SignaturePath>) -> Answer {
     let pass = call.secret();
     call.write_anonymous_value(move |ctx| {
@@ -373,23 +323,17 @@ async fn end_petition(
 /// The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
 /// Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
 /// totals, and the period for the official answer begins.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "Submitted"))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(204, "Submitted")]
 async fn hand_in_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     end_petition(call, path, initiator::hand_in_petition).await
 }
 
 /// Abandon a petition, as the initiator.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon",
-    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "Abandoned"))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon")]
+#[header("Yepiao-Secret", "The initiator's pass")]
+#[responds(204, "Abandoned")]
 async fn abandon_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     end_petition(call, path, initiator::abandon_petition).await
 }

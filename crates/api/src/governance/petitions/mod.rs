@@ -8,13 +8,11 @@ mod views;
 use yepiao_server::prelude::*;
 
 /// Path parameters of a petition.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PetitionPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The petition's id.
-    #[param(value_type = String)]
     petition: NamedListId,
 }
 

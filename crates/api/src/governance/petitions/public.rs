@@ -30,8 +30,7 @@ use crate::governance::petitions::views::{
 };
 
 /// The identity that a person claims. It is not verified yet.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Petitioner {
     unit: Unit,
     /// The name as written on the roll.
@@ -52,8 +51,7 @@ impl From<Petitioner> for Claimant {
 }
 
 /// An owner's claimed identity, with the SMS code that they received.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct PetitionerProof {
     owner: Petitioner,
     #[schema(value_type = String, max_length = 100)]
@@ -65,9 +63,7 @@ struct PetitionerProof {
 
 /// The number and total area of all owners, as declared by the initiator. Only for a community
 /// without a roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = StatedOwners)]
+#[request(as = StatedOwners)]
 struct DeclaredOwnerTotals {
     people: u64,
     /// The area in 0.01 m².
@@ -75,9 +71,7 @@ struct DeclaredOwnerTotals {
 }
 
 /// A new petition and its initiator.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewPetition)]
+#[request(as = NewPetition)]
 struct PetitionRequest {
     /// `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and
     /// `first_meeting` for the first assembly (首次业主大会).
@@ -100,7 +94,7 @@ struct PetitionRequest {
 }
 
 /// A petition that was just opened.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OpenedPetition {
     id: String,
     /// The initiator's pass.
@@ -108,15 +102,14 @@ struct OpenedPetition {
 }
 
 /// The current threshold for one kind of petition in this community.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PetitionTerms)]
+#[response(as = PetitionTerms)]
 struct PetitionRequirement {
     kind: PetitionKind,
     threshold: PetitionThreshold,
 }
 
 /// The public view of a community's petitions.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicPetitions {
     /// The petitions that were submitted, newest first. Petitions without a roll are not listed.
     items: Vec<PetitionView>,
@@ -129,29 +122,21 @@ struct PublicPetitions {
 }
 
 /// The status of one owner's signature on a petition.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OwnSignature)]
+#[response(as = OwnSignature)]
 struct SignatureStatus {
     signed: bool,
     /// True if there is no roll and this phone number has already signed for the other flat shown
     /// in `line`. Each number can sign only once.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signed_for_other_flat: Option<bool>,
     /// The owner's latest signature or withdrawal.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     line: Option<LatestSignatureAction>,
     /// The receipt for `line`. Missing if the petition was abandoned, or was submitted before
     /// version 0.4.0.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     receipt: Option<ListReceipt>,
 }
 
 /// An owner's latest signature or withdrawal.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OwnSignatureLine)]
+#[response(as = OwnSignatureLine)]
 struct LatestSignatureAction {
     units: Vec<Address>,
     /// The area in 0.01 m².
@@ -206,11 +191,8 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the petitions that were submitted, and the thresholds for new petitions.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/petitions",
-    responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/petitions")]
+#[responds(200, "Petitions and thresholds", PublicPetitions)]
 fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
@@ -241,11 +223,8 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
 /// Request an SMS code to open a petition.
 ///
 /// The reply does not reveal whether a code was sent, and staff do not see the message.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/petition-code",
-    responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/petition-code")]
+#[responds(202, "The code's challenge", PetitionChallenge)]
 async fn request_opening_code(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -266,21 +245,9 @@ async fn request_opening_code(
 /// No approval is needed, and the initiator becomes the first signer. The petition keeps the
 /// current roll, phone numbers and threshold, even if they change later. The reply sets a cookie
 /// that lets the initiator return to this petition.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/petitions",
-    params((
-        "Yepiao-Secret" = Option<String>,
-        Header,
-        nullable = false,
-        description = "The owner's pass from a fresh in-person check"
-    )),
-    responses((
-        status = 201,
-        description = "The petition's id and the initiator's pass",
-        body = OpenedPetition
-    ))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/petitions")]
+#[optional_header("Yepiao-Secret", "The owner's pass from a fresh in-person check")]
+#[responds(201, "The petition's id and the initiator's pass", OpenedPetition)]
 async fn open_petition(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -335,11 +302,8 @@ async fn open_petition(
 /// Get a petition.
 ///
 /// A petition is not publicly listed until it is submitted. Before that, visitors need its link.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}",
-    responses((status = 200, description = "The petition", body = PetitionView))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/petitions/{petition}")]
+#[responds(200, "The petition", PetitionView)]
 fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
@@ -348,11 +312,8 @@ fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
 }
 
 /// Get a petition as a printable page, with its QR code and empty lines to sign on.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}/sheet",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/petitions/{petition}/sheet")]
+#[responds(200, "HTML", "text/html")]
 fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
@@ -370,11 +331,8 @@ fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAns
 ///
 /// The code goes to the phone that the roll had when the petition began. The reply does not reveal
 /// whether a code was sent, and staff do not see the message.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
-    responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/petitions/{petition}/code")]
+#[responds(202, "The code's challenge", PetitionChallenge)]
 async fn request_signer_code(
     call: Call,
     path: PathParams<PetitionPath>,
@@ -395,11 +353,8 @@ async fn request_signer_code(
 /// Exchange the SMS code for a signer's pass.
 ///
 /// The pass is valid for one hour, and only for this petition.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
-    responses((status = 201, description = "The pass", body = PetitionPass))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/petitions/{petition}/pass")]
+#[responds(201, "The pass", PetitionPass)]
 async fn create_signer_pass(
     call: Call,
     path: PathParams<PetitionPath>,
@@ -428,16 +383,9 @@ fn load_for_signer(
 }
 
 /// Get the status of your own signature.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    params(("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((
-        status = 200,
-        description = "The status of the owner's signature",
-        body = SignatureStatus
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/petitions/{petition}/signature")]
+#[header("Yepiao-Secret", "The signer's pass")]
+#[responds(200, "The status of the owner's signature", SignatureStatus)]
 fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -450,16 +398,9 @@ fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
 ///
 /// The initiator and the supervisors can see the signer's flat and name. Signing again changes
 /// nothing. Without a roll, a phone that has signed for another flat is refused.
-#[utoipa::path(
-    put,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    params(("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((
-        status = 200,
-        description = "The status of the owner's signature",
-        body = SignatureStatus
-    ))
-)]
+#[route(PUT, "/api/v1/public/communities/{community}/petitions/{petition}/signature")]
+#[header("Yepiao-Secret", "The signer's pass")]
+#[responds(200, "The status of the owner's signature", SignatureStatus)]
 async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let signing_future = call.write_anonymous_value(move |ctx| {
@@ -475,16 +416,9 @@ async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 /// This is possible until the petition is submitted, even if the initiator entered the signature. A
 /// phone number that staff changed in the 90 days before the petition cannot withdraw a signature
 /// that the initiator has entered again.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    params(("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((
-        status = 200,
-        description = "The status of the owner's signature",
-        body = SignatureStatus
-    ))
-)]
+#[route(DELETE, "/api/v1/public/communities/{community}/petitions/{petition}/signature")]
+#[header("Yepiao-Secret", "The signer's pass")]
+#[responds(200, "The status of the owner's signature", SignatureStatus)]
 async fn withdraw_signature(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let withdrawn = call.write_anonymous_value(move |ctx| {

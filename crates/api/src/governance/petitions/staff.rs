@@ -8,7 +8,7 @@ use crate::governance::petitions::PetitionPath;
 use crate::governance::petitions::views::{PetitionDetails, PetitionView, ViewerRole};
 
 /// The petitions that the caller may see.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StaffPetitions {
     /// Newest first.
     items: Vec<PetitionView>,
@@ -29,11 +29,8 @@ pub(super) fn routes(router: &mut Router) {
 /// List petitions.
 ///
 /// Supervisors get all petitions. The chair and the members get only those that were submitted.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/petitions",
-    responses((status = 200, description = "The petitions", body = StaffPetitions))
-)]
+#[route(GET, "/api/v1/communities/{community}/petitions")]
+#[responds(200, "The petitions", StaffPetitions)]
 fn list_petitions(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let petitions = supervision::list_visible_petitions(ctx, access)?;
@@ -50,11 +47,8 @@ fn list_petitions(call: StaffCall) -> PendingAnswer {
 ///
 /// The initiator can see who has read the names. No audit entry is written, because the chair can
 /// read the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/petitions/{petition}",
-    responses((status = 200, description = "The petition", body = PetitionDetails))
-)]
+#[route(GET, "/api/v1/communities/{community}/petitions/{petition}")]
+#[responds(200, "The petition", PetitionDetails)]
 async fn read_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
     let details = call.write_value(move |ctx, access| {
         let petition = supervision::load_and_record_access(ctx, access, &path.petition)?;
@@ -66,16 +60,8 @@ async fn read_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answe
 /// Download the `evidence.zip` of a petition that was submitted, as a supervisor.
 ///
 /// It has the signers' names, so the initiator can see who has downloaded it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/petitions/{petition}/evidence.zip")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_petition_evidence(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
     let file_future = call.write_value(move |ctx, access| {
         let petition = supervision::load_and_record_access(ctx, access, &path.petition)?;
@@ -85,11 +71,8 @@ async fn download_petition_evidence(call: StaffCall, path: PathParams<PetitionPa
 }
 
 /// Get the signatures of a petition as a printable page, as a supervisor.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/petitions/{petition}/table",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/petitions/{petition}/table")]
+#[responds(200, "HTML", "text/html")]
 async fn print_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
     let service = call.shared_service();
     let page = call.write_value(move |ctx, access| {

@@ -24,18 +24,16 @@ use yepiao_server::views::take_downs::TakeDownMark;
 use yepiao_store::Timestamp;
 
 /// The reply to a request for a code. It does not reveal whether a code was sent.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct PetitionChallenge {
     /// Send this value back together with the SMS code.
     #[schema(value_type = String)]
     pub(super) challenge: Zeroizing<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     pub(super) sms_unavailable: Option<SmsUnavailable>,
 }
 
 /// The pass of a signer or of an initiator.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct PetitionPass {
     /// Send this value in the header `Yepiao-Secret`.
     #[schema(value_type = String)]
@@ -50,21 +48,15 @@ impl PetitionPass {
 }
 
 /// The support that a petition needs.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct PetitionThreshold {
     /// The required percentage. Missing if the law requires a fixed number of owners instead.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     percent: Option<u8>,
     /// The measure that must reach the threshold: people only, both people and area, or either one.
     of: Measure,
     /// The minimum number of signers. Missing while the total number of owners is unknown.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     people: Option<u64>,
     /// The minimum area in 0.01 m². Missing if area does not count.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area: Option<u64>,
     citation: Citation,
 }
@@ -98,16 +90,13 @@ pub(super) enum ViewerRole {
 }
 
 /// A petition (联名), without the signers' names.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Petition)]
+#[response(as = Petition)]
 pub(super) struct PetitionView {
     id: String,
     kind: PetitionKind,
     /// The text that the initiator wrote.
     text: String,
     /// Present if a supervisor or the operator took the text down.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     state: PetitionState,
     opened_at: Rfc3339,
@@ -122,13 +111,9 @@ pub(super) struct PetitionView {
     /// The number of signers. For a petition without a roll, it is present only together with
     /// `signed`. Otherwise anybody could sign for a flat and see from the count whether that flat
     /// had already signed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signers: Option<u64>,
     /// The number and area of the signers. Until the petition is submitted, only the initiator and
     /// supervisors get it, because changes in the total area would reveal who signed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signed: Option<PeopleAndArea>,
     /// Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of
     /// the total, or withheld. Only the initiator and supervisors get the exact area.
@@ -139,46 +124,29 @@ pub(super) struct PetitionView {
     area_is_withheld: bool,
     /// Whether the threshold is reached. Present only together with `signed`. A threshold whose
     /// `citation.basis` is not `L` does not keep the petition from being submitted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reached: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     handed_in_at: Option<Rfc3339>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     due: Option<DueDay>,
     /// SHA-256 of the table that was submitted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     digest: Option<String>,
     /// The signed tally. Present once the petition is submitted, unless that happened before
     /// version 0.4.0.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the initiator enters a signature for them.
     tells_owner: bool,
     /// The id of the newest public poll held in response to the petition, unless that poll was
     /// cancelled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     answering_poll: Option<String>,
     /// The id of the newest cancelled poll for this petition. Present only if there is no
     /// `answering_poll`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     cancelled_poll: Option<String>,
     /// The first voting day of `answering_poll`, once it is announced. Missing while the start is
     /// delayed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     voting_day: Option<String>,
     /// The number of days from `due` to `voting_day`, or to today if there is no `voting_day`.
     /// Missing if the vote is not late, or if there is no `voting_day` and a supervisor has marked
     /// the duty as done.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     days_late: Option<i64>,
 }
 
@@ -251,7 +219,7 @@ impl PetitionView {
 }
 
 /// A valid signature.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PetitionSignature {
     id: String,
     /// All of the voter's flats, or only the flat that was entered if the petition's
@@ -269,8 +237,6 @@ struct PetitionSignature {
     may_strike: bool,
     /// Whether the newest roll lists this name for this flat. Only supervisors get it, and only
     /// when `check` is present.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     on_roll: Option<bool>,
     /// Whether it was made by phone, with a phone number that staff changed in the 90 days before
     /// the petition.
@@ -279,14 +245,12 @@ struct PetitionSignature {
     /// changed phone number.
     entered_again: bool,
     /// True if the signer was checked in person instead of entering an SMS code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     checked_in_person: Option<bool>,
 }
 
 /// A withdrawal from a phone number that staff changed in the 90 days before the petition. It may
 /// not have come from the owner.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DoubtfulWithdrawal {
     /// The flat that was entered.
     unit: Address,
@@ -295,8 +259,7 @@ struct DoubtfulWithdrawal {
 }
 
 /// A recount against the newest roll, for a petition that began without a roll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PetitionCheck)]
+#[response(as = PetitionCheck)]
 struct PetitionRecount {
     signed: PeopleAndArea,
     entitled: PeopleAndArea,
@@ -304,7 +267,7 @@ struct PetitionRecount {
 }
 
 /// A supervisor who has read the signers' names.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PetitionReader {
     name: String,
     /// When the supervisor last read the names.
@@ -312,7 +275,7 @@ struct PetitionReader {
 }
 
 /// A petition with the signers' names.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct PetitionDetails {
     petition: PetitionView,
     /// The valid signatures, in order of arrival.
@@ -321,20 +284,14 @@ pub(super) struct PetitionDetails {
     doubtful_withdrawals: Vec<DoubtfulWithdrawal>,
     /// The recount against the newest roll. The initiator gets it only after submitting the
     /// petition, because it could otherwise be used to find out who is on the roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     check: Option<PetitionRecount>,
     readers: Vec<PetitionReader>,
     /// Whether the community has a supervisor, who can see the petition in the staff console.
     has_supervisor: bool,
     /// The office to submit the signatures to. Missing if the community has no subdistrict office.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     street_office: Option<OfficeView>,
     /// The table that was submitted, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
     /// bytes. The initiator does not get it if a signature's area is withheld.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     csv: Option<String>,
     /// Whether the caller can download `evidence.zip`.
     has_evidence: bool,

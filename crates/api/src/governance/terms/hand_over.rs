@@ -1,14 +1,13 @@
 //! Routes for the hand-over (交接): print the form to sign, transfer the roles, and list a former
 //! member's past hand-overs.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::convener::Convener;
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::{committee, communities};
 use yepiao_flows::governance::terms;
 use yepiao_server::http::reply;
+use yepiao_server::prelude::{response, route};
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::hand_over::render_hand_over;
 use yepiao_server::{Access, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes};
@@ -16,24 +15,23 @@ use yepiao_server::{Access, NO_BODY, PathParams, PendingAnswer, Router, StaffCal
 use crate::governance::terms::TermPath;
 
 /// The hand-overs that ended the caller's roles.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnHandOvers {
     hand_overs: Vec<OwnHandOver>,
     /// The caller's former communities whose committee has lost its roles, because its election was
     /// annulled. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     annulments: Vec<OwnAnnulment>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnAnnulment {
     /// The community's id.
     community: String,
     community_name: String,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnHandOver {
     /// The community's id.
     community: String,
@@ -56,11 +54,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// It names both sides and lists what changes hands. It can be printed before and after the
 /// hand-over.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/terms/{term}/hand-over/print",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/terms/{term}/hand-over/print")]
+#[responds(200, "HTML", "text/html")]
 fn print_hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
@@ -80,11 +75,8 @@ fn print_hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer
 ///
 /// Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
 /// has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/terms/{term}/hand-over",
-    responses((status = 204, description = "Handed over"))
-)]
+#[route(POST, "/api/v1/communities/{community}/terms/{term}/hand-over")]
+#[responds(204, "Handed over")]
 fn hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
@@ -96,11 +88,8 @@ fn hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
 /// List the hand-overs that ended the caller's roles.
 ///
 /// There is at most one for each community in which the caller no longer has a role.
-#[utoipa::path(
-    get,
-    path = "/api/v1/me/hand-overs",
-    responses((status = 200, description = "The hand-overs", body = OwnHandOvers))
-)]
+#[route(GET, "/api/v1/me/hand-overs")]
+#[responds(200, "The hand-overs", OwnHandOvers)]
 fn list_own_hand_overs(call: StaffCall<Caller>) -> PendingAnswer {
     call.query(|ctx, caller| {
         let former = terms::list_former_communities(ctx, caller)?;

@@ -7,8 +7,6 @@ mod public;
 mod views;
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use views::Term;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::term::proposal::Settings;
@@ -21,6 +19,7 @@ use yepiao_flows::voting::convening::polls::VotingMethod;
 use yepiao_flows::{Context, Error, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
+use yepiao_server::prelude::{path_params, request, response, route};
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::views::rolls::Unit;
@@ -31,39 +30,34 @@ use yepiao_server::{
 use yepiao_store::ids::{AccountId, CommunityId, TermId};
 
 /// Path parameters of a term.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TermPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The term's id.
-    #[param(value_type = String)]
     term: TermId,
 }
 
 /// Path parameters of a member of the committee.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct MemberPath {
     /// The term's id.
-    #[param(value_type = String)]
     term: TermId,
     /// The member's id.
     member: String,
 }
 
 /// Path parameters of an event.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct EventPath {
     /// The term's id.
-    #[param(value_type = String)]
     term: TermId,
     /// The event's id.
     event: String,
 }
 
 /// A committee that was elected outside this service.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTerm {
     #[schema(format = Date, example = "2025-05-31")]
     starts_on: String,
@@ -80,8 +74,7 @@ struct NewTerm {
     alternates: Vec<NewTermMember>,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTermMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
@@ -93,8 +86,7 @@ struct NewTermMember {
 }
 
 /// The dates and offices of a term.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct TermUpdate {
     /// The first day of the term. It cannot be changed if the committee was elected through this
     /// service.
@@ -109,8 +101,7 @@ struct TermUpdate {
     deputies: Vec<String>,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct TermMemberUpdate {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
@@ -124,8 +115,7 @@ struct TermMemberUpdate {
 }
 
 /// The winner of a by-election that was held outside this service.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ElectedMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
@@ -137,8 +127,7 @@ struct ElectedMember {
     day: Option<String>,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTermEvent {
     /// The kind of change. Use `recalled` and `elected` only for decisions that the assembly took
     /// outside this service.
@@ -150,23 +139,21 @@ struct NewTermEvent {
     day: Option<String>,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTermInvitation {
     /// The id of a current member. A supervisor omits it to invite a caretaker (a temporary chair).
     member: Option<String>,
 }
 
 /// A single-use invitation link. It cannot be shown again.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermInvitation {
     /// Send the link privately, so that only the invited person can read it.
     link: String,
     expires_at: Rfc3339,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTermPoll {
     purpose: PollPurpose,
     /// For a recall: one item for each member to be recalled.
@@ -180,8 +167,7 @@ struct NewTermPoll {
     ballot: Option<BallotKind>,
 }
 
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewRecall {
     /// The id of a current member.
     member: String,
@@ -245,11 +231,8 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// List the terms of the community's committees.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/terms",
-    responses((status = 200, description = "A page, newest first", body = inline(Page<Term>)))
-)]
+#[route(GET, "/api/v1/communities/{community}/terms")]
+#[responds(200, "A page, newest first", inline(Page<Term>))]
 fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -281,18 +264,13 @@ fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 /// election on this service creates its term automatically when the result becomes final. Only the
 /// chair and the supervisor may change terms. If the community already has a committee, the new one
 /// may need a second approver (see `…/term-proposals`).
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/terms",
-    responses(
-        (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
-        (
-            status = 202,
-            description = "The unchanged term, because the change needs a second approver",
-            body = Term,
-            headers(("ETag" = String))
-        )
-    )
+#[route(POST, "/api/v1/communities/{community}/terms")]
+#[responds(201, "The term", Term, headers("ETag"))]
+#[responds(
+    202,
+    "The unchanged term, because the change needs a second approver",
+    Term,
+    headers("ETag")
 )]
 fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -316,19 +294,14 @@ fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
 ///
 /// A change is posted on the community's board. If the committee director has an account, it gets the
 /// `chair` role.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/terms/{term}",
-    params(("If-Match" = String, Header, description = "The term's latest ETag")),
-    responses(
-        (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
-        (
-            status = 202,
-            description = "The unchanged term, because the change needs a second approver",
-            body = Term,
-            headers(("ETag" = String))
-        )
-    )
+#[route(PUT, "/api/v1/communities/{community}/terms/{term}")]
+#[header("If-Match", "The term's latest ETag")]
+#[responds(200, "The term", Term, headers("ETag"))]
+#[responds(
+    202,
+    "The unchanged term, because the change needs a second approver",
+    Term,
+    headers("ETag")
 )]
 fn update_term(
     call: StaffCall,
@@ -356,18 +329,13 @@ fn update_term(
 }
 
 /// Add the winner of a by-election that was held outside this service.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/terms/{term}/members",
-    responses(
-        (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
-        (
-            status = 202,
-            description = "The unchanged term, because the change needs a second approver",
-            body = Term,
-            headers(("ETag" = String))
-        )
-    )
+#[route(POST, "/api/v1/communities/{community}/terms/{term}/members")]
+#[responds(201, "The term", Term, headers("ETag"))]
+#[responds(
+    202,
+    "The unchanged term, because the change needs a second approver",
+    Term,
+    headers("ETag")
 )]
 fn add_member(
     call: StaffCall,
@@ -387,19 +355,14 @@ fn add_member(
 /// Correct a member's name or flat, or link the member to an account.
 ///
 /// This also clears the member's `in_doubt` flag.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
-    params(("If-Match" = String, Header, description = "The term's latest ETag")),
-    responses(
-        (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
-        (
-            status = 202,
-            description = "The unchanged term, because the change needs a second approver",
-            body = Term,
-            headers(("ETag" = String))
-        )
-    )
+#[route(PUT, "/api/v1/communities/{community}/terms/{term}/members/{member}")]
+#[header("If-Match", "The term's latest ETag")]
+#[responds(200, "The term", Term, headers("ETag"))]
+#[responds(
+    202,
+    "The unchanged term, because the change needs a second approver",
+    Term,
+    headers("ETag")
 )]
 fn update_member(
     call: StaffCall,
@@ -432,18 +395,13 @@ fn update_member(
 ///
 /// The change is posted on the community's board. A member who leaves loses the role of chair or
 /// member immediately.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/terms/{term}/events",
-    responses(
-        (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
-        (
-            status = 202,
-            description = "The unchanged term, because the change needs a second approver",
-            body = Term,
-            headers(("ETag" = String))
-        )
-    )
+#[route(POST, "/api/v1/communities/{community}/terms/{term}/events")]
+#[responds(201, "The term", Term, headers("ETag"))]
+#[responds(
+    202,
+    "The unchanged term, because the change needs a second approver",
+    Term,
+    headers("ETag")
 )]
 fn record_event(
     call: StaffCall,
@@ -463,18 +421,13 @@ fn record_event(
 ///
 /// A correction is posted on the community's board. An event that resulted from a poll cannot be
 /// undone.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/terms/{term}/events/{event}",
-    responses(
-        (status = 204, description = "Undone"),
-        (
-            status = 202,
-            description = "The unchanged term, because the change needs a second approver",
-            body = Term,
-            headers(("ETag" = String))
-        )
-    )
+#[route(DELETE, "/api/v1/communities/{community}/terms/{term}/events/{event}")]
+#[responds(204, "Undone")]
+#[responds(
+    202,
+    "The unchanged term, because the change needs a second approver",
+    Term,
+    headers("ETag")
 )]
 fn withdraw_event(call: StaffCall, path: PathParams<EventPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
@@ -494,11 +447,8 @@ fn withdraw_event(call: StaffCall, path: PathParams<EventPath>) -> PendingAnswer
 /// links stay valid after the outgoing committee has handed its roles over to the new committee or
 /// the caretaker. A caretaker becomes chair, and can be invited only while
 /// `outlook.needs_caretaker` is true.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/terms/{term}/invitations",
-    responses((status = 201, description = "The link", body = TermInvitation))
-)]
+#[route(POST, "/api/v1/communities/{community}/terms/{term}/invitations")]
+#[responds(201, "The link", TermInvitation)]
 fn invite_member(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -523,16 +473,8 @@ fn invite_member(
 ///
 /// The draft copies the settings of the community's latest poll. Only the chair and members may do
 /// this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/terms/{term}/polls",
-    responses((
-        status = 201,
-        description = "A draft",
-        body = Poll,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/terms/{term}/polls")]
+#[responds(201, "A draft", Poll, headers("Location", "ETag"))]
 fn begin_poll(
     call: StaffCall,
     path: PathParams<TermPath>,

@@ -1,12 +1,11 @@
 //! Committee changes that need a second approver.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::term::proposal::{Change, Side};
 use yepiao_assembly::term::{Term, notices};
 use yepiao_flows::governance::terms::{self, OpenProposal};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::http::reply;
+use yepiao_server::prelude::{path_params, response, route};
 use yepiao_server::{
     Access, Callers, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
 };
@@ -15,28 +14,26 @@ use yepiao_store::accounts::membership::Role;
 use yepiao_store::ids::AccountId;
 
 /// Path parameters of a proposal.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ProposalPath {
     /// The proposal's id.
     proposal: String,
 }
 
 /// The changes to the current committee that are awaiting approval.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermProposals {
     /// Oldest first.
     proposals: Vec<TermProposal>,
 }
 
 /// A committee change that is awaiting approval.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermProposal {
     id: String,
     /// A description of the change in Chinese, with one paragraph per line.
     text: String,
     /// The name and login of the account that would get a seat.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     account: Option<String>,
     /// Whether it is a new committee that would replace the current one.
     replaces_term: bool,
@@ -51,8 +48,7 @@ struct TermProposal {
     /// The last day on which the proposal can be confirmed. Missing if the change has already taken
     /// effect because the community had no supervisor. In that case, confirming it clears the
     /// term's `unconfirmed` flag.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     until: Option<String>,
     /// Whether the caller can confirm it.
     may_confirm: bool,
@@ -104,11 +100,8 @@ pub(super) fn routes(router: &mut Router) {
 /// List the committee changes that are awaiting approval.
 ///
 /// A request to change a term returns 202 if the change needs approval.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/term-proposals",
-    responses((status = 200, description = "The open proposals", body = TermProposals))
-)]
+#[route(GET, "/api/v1/communities/{community}/term-proposals")]
+#[responds(200, "The open proposals", TermProposals)]
 fn list_term_proposals(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let mut proposals = Vec::new();
@@ -124,11 +117,8 @@ fn list_term_proposals(call: StaffCall) -> PendingAnswer {
 /// Confirm a committee change.
 ///
 /// It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
-    responses((status = 204, description = "Confirmed"))
-)]
+#[route(POST, "/api/v1/communities/{community}/term-proposals/{proposal}/confirm")]
+#[responds(204, "Confirmed")]
 fn confirm_term_proposal(call: StaffCall, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         terms::confirm_proposal(ctx, access, &path.proposal)?;
@@ -137,11 +127,8 @@ fn confirm_term_proposal(call: StaffCall, path: PathParams<ProposalPath>) -> Pen
 }
 
 /// Reject a committee change, or withdraw your own.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
-    responses((status = 204, description = "Rejected"))
-)]
+#[route(POST, "/api/v1/communities/{community}/term-proposals/{proposal}/reject")]
+#[responds(204, "Rejected")]
 fn reject_term_proposal(call: StaffCall, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         terms::reject_proposal(ctx, access, &path.proposal)?;

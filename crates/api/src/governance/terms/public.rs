@@ -1,25 +1,22 @@
 //! The public view of the committee.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::term::{Member, Office};
 use yepiao_flows::accounts::{committee, communities};
 use yepiao_flows::voting::results::disclosure::caveats;
 use yepiao_server::http::reply;
+use yepiao_server::prelude::{response, route};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes};
 
 use crate::governance::terms::views::build_photo_url;
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicCommittee {
     /// Missing if no committee is recorded for the community.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     term: Option<PublicTerm>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicTerm {
     #[schema(format = Date)]
     starts_on: String,
@@ -29,7 +26,6 @@ struct PublicTerm {
     has_ended: bool,
     /// Present and true if the term has ended because its election was annulled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     annulled: bool,
     /// Whether the committee itself entered this term, extended it or added a member, without
     /// confirmation from a supervisor (未经街道确认).
@@ -41,17 +37,12 @@ struct PublicTerm {
     /// Present and true if a tie has so far kept the committee from reaching its legal minimum
     /// size. A re-vote, a draw or a by-election can complete it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     below_minimum: bool,
     /// The id of the poll that elected the committee. Missing if it was elected outside this
     /// service.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// A warning about the election that started the term: its result was partial, or the first
     /// assembly has not adopted its rules yet.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     election_warning: Option<BilingualText>,
     /// The current members. The committee director comes first, then the deputy directors.
     members: Vec<PublicMember>,
@@ -61,24 +52,19 @@ struct PublicTerm {
     changes: Vec<PublicChange>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicMember {
     name: String,
     office: Office,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     building: Option<String>,
     /// The URL of the photo that was published for the election.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     photo: Option<String>,
     /// Whether the member cannot be found on the newest roll, so that their seat must be checked.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     in_doubt: bool,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PublicChange {
     #[schema(format = Date)]
     day: String,
@@ -113,11 +99,8 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get a community's newest committee.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/terms/current",
-    responses((status = 200, description = "The committee", body = PublicCommittee))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/terms/current")]
+#[responds(200, "The committee", PublicCommittee)]
 fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;

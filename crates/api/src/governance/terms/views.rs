@@ -1,7 +1,5 @@
 //! The JSON types of a term, for staff.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::{Event, EventKind, Member, Office, Standing};
 use yepiao_flows::accounts::committee::{self, PollPurpose, RunningPoll, StoredTerm};
@@ -10,6 +8,7 @@ use yepiao_flows::voting::results::disclosure::caveats;
 use yepiao_flows::voting::results::ties;
 use yepiao_flows::{CommunityAccess, Context, Error};
 use yepiao_server::Result;
+use yepiao_server::prelude::response;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
@@ -17,7 +16,7 @@ use yepiao_store::accounts::membership;
 use yepiao_store::ids::{AccountId, CommunityId};
 
 /// The term of a committee (一届业主委员会).
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct Term {
     id: String,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -33,7 +32,6 @@ pub(super) struct Term {
     has_ended: bool,
     /// Present and true if the term has ended because its election was annulled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     annulled: bool,
     /// Whether the committee itself entered this term, extended it or added a member, without
     /// confirmation from a supervisor (未经街道确认).
@@ -41,17 +39,11 @@ pub(super) struct Term {
     seats: u16,
     /// The id of the poll that elected the committee. Missing if it was elected outside this
     /// service.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// A warning about the election that started the term: its result was partial, or the first
     /// assembly has not adopted its rules yet. Only the current term has one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     election_warning: Option<BilingualText>,
     /// The id of the newest notice on the community's board that lists the members.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     notice: Option<String>,
     /// All members, former members and alternates. Alternates are in the order in which they fill
     /// vacancies.
@@ -59,43 +51,34 @@ pub(super) struct Term {
     /// The membership changes, oldest first.
     events: Vec<TermEvent>,
     /// Present only for the current term.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     outlook: Option<TermOutlook>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermMember {
     id: String,
     name: String,
     office: Office,
     standing: Standing,
     /// The day on which the member took the seat. Missing for current and former alternates.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     seated_on: Option<String>,
     /// The member's flat. Missing if the member was not found on the roll; the service then cannot
     /// detect a sale of the flat.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     unit: Option<Address>,
     /// True if the newest roll no longer lists the member. The cause may be a sale or a correction
     /// of the roll. To clear the flag, record a sale or correct the member's details.
     in_doubt: bool,
     /// The URL of the photo that was published for the election.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     photo: Option<String>,
     /// The id of the member's account. Missing if that account has no role in the community.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     account: Option<String>,
     /// Whether the member has an unused invitation link.
     invited: bool,
 }
 
 /// A change in the committee's membership.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermEvent {
     id: String,
     kind: EventKind,
@@ -104,17 +87,13 @@ struct TermEvent {
     #[schema(format = Date)]
     day: String,
     /// The id of the poll that decided the change.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// The id of the board entry that announced the change.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     notice: Option<String>,
 }
 
 /// The current term's vacancies, running polls and open legal duties.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermOutlook {
     #[schema(format = Date)]
     today: String,
@@ -127,31 +106,21 @@ struct TermOutlook {
     /// Present and true if a tie has so far kept the committee from reaching its legal minimum
     /// size. A re-vote, a draw or a by-election can complete it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     below_minimum: bool,
     /// The id of the election that has an unresolved tie for seats.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     tied_poll: Option<String>,
     /// The id of the alternate who is next in line for a vacant seat.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next_alternate: Option<String>,
     /// The id of an election with tied alternates, if a seat is vacant. Hold its draw before you
     /// fill the seat, because the draw can change `next_alternate`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     awaited_draw: Option<String>,
     /// The recalls and elections that are under way.
     polls: Vec<TermPoll>,
     /// The names of the people who would lose their roles in a hand-over. Missing until a successor
     /// has the role `chair`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     leaving: Option<Vec<String>>,
     /// Whether the caller would lose their role in a hand-over.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     caller_leaves: bool,
     /// Whether the supervisor may invite somebody from outside the committee as chair.
     needs_caretaker: bool,
@@ -166,32 +135,26 @@ struct TermOutlook {
     after_term: Citation,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermDuty {
     duty: Duty,
     #[schema(format = Date)]
     due: String,
     /// The id of the event that caused the duty. Such a duty stays in the list until the committee
     /// marks it as done.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     event: Option<String>,
     /// The name of the member concerned.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     member: Option<String>,
     citation: Citation,
 }
 
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TermPoll {
     id: String,
     title: String,
     purpose: PollPurpose,
     /// The number of seats that the poll fills. A by-election does not cover seats that became
     /// vacant later.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     recalled: Vec<String>,

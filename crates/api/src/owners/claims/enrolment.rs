@@ -24,9 +24,8 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-#[derive(Deserialize, utoipa::IntoParams)]
+#[query_params]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 struct PhotoConsent {
     /// Must be true. An ID photo is sensitive personal information, so the owner has to agree to
     /// its use separately (PIPL 29).
@@ -36,15 +35,13 @@ struct PhotoConsent {
 }
 
 /// How the owner wants to be checked from now on.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewWay {
     way: Way,
 }
 
 /// The proof that the caller made the registration.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct HandwrittenCode {
     /// The six digits on the note in the photo.
     #[schema(value_type = String, max_length = 20, example = "482915")]
@@ -52,7 +49,7 @@ struct HandwrittenCode {
 }
 
 /// A registration that this phone holds.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HeldRegistration {
     #[schema(value_type = String)]
     key: Zeroizing<String>,
@@ -60,13 +57,13 @@ struct HeldRegistration {
 }
 
 /// The registrations in a browser's cookies (at most four), newest first.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HeldRegistrations {
     items: Vec<HeldRegistration>,
 }
 
 /// A registered owner's sign-in.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RegisteredPass {
     /// The owner's `id` in `GET …/owner/resume`.
     owner: String,
@@ -79,17 +76,10 @@ struct RegisteredPass {
 ///
 /// The body is a JPEG, PNG or WebP of at most 10 MiB. It shows the ID card, with the signed note
 /// over the portrait. This puts the registration in the queue, also after a rejection.
-#[utoipa::path(
-    put,
-    path = "/api/v1/public/claims/{number}/photo",
-    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The photo"
-    ),
-    responses((status = 200, description = "The stored photo", body = StoredFile))
-)]
+#[route(PUT, "/api/v1/public/claims/{number}/photo")]
+#[header("Yepiao-Secret", "The registration's key")]
+#[accepts("The photo")]
+#[responds(200, "The stored photo", StoredFile)]
 async fn send_photo(
     call: Call,
     path: PathParams<ClaimNumberPath>,
@@ -124,12 +114,9 @@ async fn send_photo(
 ///
 /// Use `no_slip` if the owner cannot get her slip. This reopens a rejected registration, and erases
 /// its photo.
-#[utoipa::path(
-    put,
-    path = "/api/v1/public/claims/{number}/way",
-    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
-    responses((status = 200, description = "The claim's state", body = ClaimState))
-)]
+#[route(PUT, "/api/v1/public/claims/{number}/way")]
+#[header("Yepiao-Secret", "The registration's key")]
+#[responds(200, "The claim's state", ClaimState)]
 async fn change_way(call: Call, path: PathParams<ClaimNumberPath>, body: Body<NewWay>) -> Answer {
     call.check_attempt_limit()?;
     let key = call.secret();
@@ -148,12 +135,9 @@ async fn change_way(call: Call, path: PathParams<ClaimNumberPath>, body: Body<Ne
 ///
 /// This takes the receipt's secret and the handwritten code, and five wrong codes lock it. The old
 /// phone is signed out. To vote without a slip, the new one needs two live approvals of its own.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/claims/{number}/move",
-    params(("Yepiao-Secret" = String, Header, description = "The secret on the receipt")),
-    responses((status = 200, description = "The new key", body = HeldRegistration))
-)]
+#[route(POST, "/api/v1/public/claims/{number}/move")]
+#[header("Yepiao-Secret", "The secret on the receipt")]
+#[responds(200, "The new key", HeldRegistration)]
 async fn move_registration(
     call: Call,
     path: PathParams<ClaimNumberPath>,
@@ -186,12 +170,9 @@ async fn move_registration(
 /// Remove a registration from this browser.
 ///
 /// The registration stays valid, and its owner can move it to another phone.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/claims/{number}/leave",
-    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
-    responses((status = 204, description = "The cookie is removed"))
-)]
+#[route(POST, "/api/v1/public/claims/{number}/leave")]
+#[header("Yepiao-Secret", "The registration's key")]
+#[responds(204, "The cookie is removed")]
 fn forget_registration(call: Call, path: PathParams<ClaimNumberPath>) -> PendingAnswer {
     let key = call.secret();
     let cookie = VisitorCookie::of_registrations(&call);
@@ -205,11 +186,8 @@ fn forget_registration(call: Call, path: PathParams<ClaimNumberPath>) -> Pending
 /// List the registrations that this browser holds.
 ///
 /// They come from the `yepiao_registrations` cookies. Without any, the list is empty.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/registrations",
-    responses((status = 200, description = "The registrations", body = HeldRegistrations))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/registrations")]
+#[responds(200, "The registrations", HeldRegistrations)]
 fn list_registrations(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_registrations(&call);
     call.query_anonymous(move |ctx| {
@@ -226,12 +204,9 @@ fn list_registrations(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 ///
 /// This sets the cookie `yepiao_owner`. A photo is enough only once the phone has opened a ballot
 /// with the flat's slip.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/registered-pass",
-    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
-    responses((status = 200, description = "The pass", body = RegisteredPass))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/registered-pass")]
+#[header("Yepiao-Secret", "The registration's key")]
+#[responds(200, "The pass", RegisteredPass)]
 fn create_registered_pass(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let key = call.secret();
     let cookie = VisitorCookie::of_owner(&call);

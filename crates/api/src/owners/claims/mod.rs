@@ -22,7 +22,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// A stored photo or document.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(crate) struct StoredFile {
     id: String,
     /// `image/jpeg` or `application/pdf`.

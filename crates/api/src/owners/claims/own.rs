@@ -8,8 +8,7 @@ use yepiao_server::views::claims::OwnClaim;
 use yepiao_server::views::sms::SmsUnavailable;
 
 /// The phone number to send a code to.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ClaimantPhone {
     /// A mainland China mobile number.
     #[schema(value_type = String, max_length = 20)]
@@ -17,19 +16,16 @@ struct ClaimantPhone {
 }
 
 /// The reply to a request for a code. It does not reveal whether any claim uses this phone number.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ClaimantChallenge {
     /// Identifies this request. Send it back together with the code.
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
 }
 
 /// A phone number and the code that was sent to it.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct ClaimantProof {
     #[schema(value_type = String, max_length = 20)]
     phone: Zeroizing<String>,
@@ -42,7 +38,7 @@ struct ClaimantProof {
 }
 
 /// A pass for one phone number, and the claims that were filed with that number.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ClaimantPass {
     /// The pass, which is valid for an hour. Send it in the `Yepiao-Secret` header to access these
     /// claims, or as `phone_pass` to verify the phone number of a new claim.
@@ -62,11 +58,8 @@ pub(super) fn routes(router: &mut Router) {
 /// Request an SMS code, as a claimant.
 ///
 /// The code is sent to the number in the request, which is not checked against the roll.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/claims/code",
-    responses((status = 202, description = "The code's challenge", body = ClaimantChallenge))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/claims/code")]
+#[responds(202, "The code's challenge", ClaimantChallenge)]
 async fn request_claimant_code(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -83,11 +76,8 @@ async fn request_claimant_code(
 }
 
 /// Exchange the SMS code for a claimant's pass and claims.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/claims/pass",
-    responses((status = 201, description = "The pass", body = ClaimantPass))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/claims/pass")]
+#[responds(201, "The pass", ClaimantPass)]
 async fn create_claimant_pass(
     call: Call,
     path: PathParams<CommunityPath>,

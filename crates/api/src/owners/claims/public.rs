@@ -17,25 +17,23 @@ use crate::owners::claims::StoredFile;
 use crate::owners::claims::state::ClaimState;
 
 /// Path parameters of a claim.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub(super) struct ClaimNumberPath {
     /// The claim's number.
     pub(super) number: String,
 }
 
 /// Path parameters of a claim's document.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ClaimFilePath {
     /// The claim's number.
     number: String,
     /// The document's id.
-    #[param(value_type = String)]
     file: FileId,
 }
 
 /// An owner's registration.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewClaim {
     unit: Unit,
     /// The name as written on the document.
@@ -67,8 +65,7 @@ struct NewClaim {
 }
 
 /// Number and secret of a new claim. They cannot be shown again.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ClaimMade)]
+#[response(as = ClaimMade)]
 struct CreatedClaim {
     /// The claim's number: 8 characters, of which the last is a check character. It identifies the
     /// claim but grants no access.
@@ -79,13 +76,11 @@ struct CreatedClaim {
     secret: Zeroizing<String>,
     /// Present if you sent `way`. Only this key can change the registration or open a ballot, and
     /// `secret` only shows its status. Browsers also get it as a cookie.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     key: Option<Zeroizing<String>>,
     /// Present if you sent `way`. For her photo, the owner writes 业主投票 and these six digits on a
     /// note, signs it and lays it over the portrait on her ID card.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false, example = "482915")]
+    #[schema(value_type = String, example = "482915")]
     code: Option<Zeroizing<String>>,
 }
 
@@ -104,12 +99,9 @@ pub(super) fn routes(router: &mut Router) {
 /// Owners use this to vote by phone, or if they are missing from the roll, are listed incorrectly or
 /// have a new phone number. The reply does not reveal who is on the roll. If you send an owner's pass in the
 /// `Yepiao-Secret` header, the claim appears on that owner's My Home page.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/claims",
-    operation_id = "submit",
-    responses((status = 201, description = "Number and secret", body = CreatedClaim))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/claims")]
+#[operation_id = "submit"]
+#[responds(201, "Number and secret", CreatedClaim)]
 async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<NewClaim>) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Claim);
@@ -149,17 +141,10 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
 }
 
 /// Get the state of a claim.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/claims/{number}",
-    operation_id = "state",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The claim's key or secret, a pass for its phone, or its owner's pass"
-    )),
-    responses((status = 200, description = "The claim's state", body = ClaimState))
-)]
+#[route(GET, "/api/v1/public/claims/{number}")]
+#[operation_id = "state"]
+#[header("Yepiao-Secret", "The claim's key or secret, a pass for its phone, or its owner's pass")]
+#[responds(200, "The claim's state", ClaimState)]
 async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -175,22 +160,11 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
 ///
 /// The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while
 /// the claim is undecided. Location and camera data are removed from photos.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/claims/{number}/files",
-    operation_id = "attach",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The claim's key or secret, a pass for its phone, or its owner's pass"
-    )),
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The file"
-    ),
-    responses((status = 201, description = "The stored file", body = StoredFile))
-)]
+#[route(POST, "/api/v1/public/claims/{number}/files")]
+#[operation_id = "attach"]
+#[header("Yepiao-Secret", "The claim's key or secret, a pass for its phone, or its owner's pass")]
+#[accepts("The file")]
+#[responds(201, "The stored file", StoredFile)]
 async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
     let number = path.number.clone();
     let secret = call.secret();
@@ -209,17 +183,13 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
 }
 
 /// Remove a photo or document from an undecided claim.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/public/claims/{number}/files/{file}",
-    operation_id = "detach",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The claim's key if it has one, or else its secret or a pass for its phone"
-    )),
-    responses((status = 204, description = "Deleted"))
+#[route(DELETE, "/api/v1/public/claims/{number}/files/{file}")]
+#[operation_id = "detach"]
+#[header(
+    "Yepiao-Secret",
+    "The claim's key if it has one, or else its secret or a pass for its phone"
 )]
+#[responds(204, "Deleted")]
 async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -235,17 +205,13 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 ///
 /// Its personal data are erased immediately. One that enrols a phone can also be withdrawn after
 /// its approval, but it is kept as evidence if it has opened a ballot or changed the roll.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/public/claims/{number}",
-    operation_id = "withdraw",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The claim's key if it has one, or else its secret or a pass for its phone"
-    )),
-    responses((status = 204, description = "Withdrawn"))
+#[route(DELETE, "/api/v1/public/claims/{number}")]
+#[operation_id = "withdraw"]
+#[header(
+    "Yepiao-Secret",
+    "The claim's key if it has one, or else its secret or a pass for its phone"
 )]
+#[responds(204, "Withdrawn")]
 async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();

@@ -13,12 +13,10 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A claim in the queue, without personal data.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct QueueEntry {
     claim: Claim,
     /// Missing if the claim enrols no phone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     way: Option<Way>,
     waits_since: Rfc3339,
     due_at: Rfc3339,
@@ -30,21 +28,21 @@ struct QueueEntry {
 }
 
 /// The oldest 200 claims of one kind.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct QueuePart {
     items: Vec<QueueEntry>,
     count: usize,
 }
 
 /// The photos that are waiting, but that the caller may not review.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PhotosForColleagues {
     count: usize,
     reason: BilingualText,
 }
 
 /// The claims that need staff.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ClaimQueue {
     /// These have a photo or documents to review. A photo returns here if its approver has since
     /// handled the owner's slip or become a candidate.
@@ -54,8 +52,6 @@ struct ClaimQueue {
     /// A colleague can still approve these.
     rejected: QueuePart,
     enrolled_count: usize,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     for_colleagues: Option<PhotosForColleagues>,
 }
 
@@ -82,11 +78,8 @@ impl From<Part> for QueuePart {
 /// Get the queue of claims, oldest first.
 ///
 /// It leaves out the photos of owners whose slips you have handled.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/claim-queue",
-    responses((status = 200, description = "The queue", body = ClaimQueue))
-)]
+#[route(GET, "/api/v1/communities/{community}/claim-queue")]
+#[responds(200, "The queue", ClaimQueue)]
 fn show_queue(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let queue = queue::load(ctx, access)?;

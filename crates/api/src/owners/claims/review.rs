@@ -27,55 +27,42 @@ use crate::owners::claims::StoredFile;
 use crate::owners::claims::state::RegistrationStage;
 
 /// Path parameters of a claim.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub(super) struct ClaimPath {
     /// The claim's id.
-    #[param(value_type = String)]
     pub(super) claim: ClaimId,
 }
 
 /// Path parameters of a claim's document.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ClaimFilePath {
     /// The claim's id.
-    #[param(value_type = String)]
     claim: ClaimId,
     /// The document's id.
-    #[param(value_type = String)]
     file: FileId,
 }
 
 /// A person whom the roll lists as a right holder of the unit.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollHolder {
     name: String,
     /// The last four characters of the ID number.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     last_four: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     share: Option<String>,
     certificate: String,
 }
 
 /// A claim with its personal data and the unit's entry on the roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ClaimDetails {
     claim: Claim,
     /// The claimant's personal data. Missing after the data has been erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     claimant: Option<Claimant>,
     files: Vec<StoredFile>,
     /// The newest version of the roll; missing if there is none. Send it as `base` when confirming
     /// the claim.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     base: Option<String>,
     /// The unit's right holders; missing if the unit is not on the roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     on_roll: Option<Vec<RollHolder>>,
     /// Whether one of the right holders has the claimant's name, ignoring differences in script and
     /// case.
@@ -86,38 +73,27 @@ struct ClaimDetails {
     #[schema(required = false)]
     can_undo: bool,
     /// Present after the confirmation if the claimant needs a second person's approval to vote.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     second_review: Option<SecondReview>,
     /// Whether the claimant verified their phone number with an SMS code. This does not prove their
     /// identity.
     is_phone_proven: bool,
     /// The unit's area on the roll, in 0.01 m².
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area_centi_m2: Option<u64>,
     /// Present if the claim enrols a phone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     enrolment: Option<EnrolmentDetails>,
 }
 
 /// What a reviewer needs to enrol a phone.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct EnrolmentDetails {
     way: Way,
     stage: RegistrationStage,
     /// The ID card with the note. Download it like the claim's files.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     photo: Option<StoredFile>,
     /// Why you may not see the photo. `photo` and `code` are then missing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     photo_hidden: Option<BilingualText>,
     /// The six digits that the note must show.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     code: Option<Zeroizing<String>>,
     /// Whether approving the photo lets the owner vote. It does not if she has no slip, or if the
     /// next poll accepts no photos.
@@ -125,16 +101,11 @@ struct EnrolmentDetails {
     /// Whether another phone is enrolled for this owner.
     is_repeat: bool,
     /// The photo with which that phone was enrolled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     earlier_photo: Option<StoredFile>,
     /// The only number on which a call counts as a live check. If it is missing, use video.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     number_to_call: Option<Zeroizing<String>>,
     /// Why you may not do the live check that it is waiting for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     live_barred: Option<BilingualText>,
     live_approvals: usize,
     /// Its approvals, newest first.
@@ -164,25 +135,22 @@ impl EnrolmentDetails {
 }
 
 /// A claimant's personal data.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Claimant {
     #[schema(value_type = String)]
     name: Zeroizing<String>,
     /// Empty if the claimant gave no number.
     #[schema(value_type = String)]
     phone: Zeroizing<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     note: Option<Zeroizing<String>>,
     /// The answer that was given to the claimant.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     answer: Option<Zeroizing<String>>,
 }
 
 /// A request to reject a claim.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Rejection {
     /// `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or
     /// `nothing_to_change`. The last one reveals that the claimant is on the roll, so use it only
@@ -199,8 +167,7 @@ struct Rejection {
 }
 
 /// A request to confirm a claim. It also says how the roll changes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Confirmation {
     /// The version of the roll on which the decision is based: the `base` that was shown with the
     /// claim. You need it only with `becomes`. Omit it if there is no roll yet. `new_unit` then starts one, which needs
@@ -240,8 +207,7 @@ struct Confirmation {
 }
 
 /// A unit to be added to the roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewUnit {
     /// `residential`, `shop`, `parking` or `storage`.
     #[serde(rename = "use")]
@@ -375,12 +341,9 @@ pub(super) fn routes(router: &mut Router) {
 /// List claims without personal data.
 ///
 /// Only the preparatory group and supervisors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/claims",
-    operation_id = "list",
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Claim>)))
-)]
+#[route(GET, "/api/v1/communities/{community}/claims")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(ListPage<Claim>))]
 fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> PendingAnswer {
     send_list(call, query.into_inner(), Claim::from, move |ctx, access, reader| {
         reader.read(ctx, access, |ctx, access, [after], limit| {
@@ -393,17 +356,9 @@ fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> 
 ///
 /// This is not logged. To review it, call `POST …/look` and decide with that response's `ETag`, so
 /// that the decision fails if the owner changes anything that the reviewer has seen.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/claims/{claim}",
-    operation_id = "get",
-    responses((
-        status = 200,
-        description = "The registration",
-        body = Claim,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/claims/{claim}")]
+#[operation_id = "get"]
+#[responds(200, "The registration", Claim, headers("ETag"))]
 fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
     call.query(move |ctx, access| claim_reply(claims::get(ctx, access, &path.claim)?))
 }
@@ -411,17 +366,9 @@ fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
 /// Get a claim with its personal data and the unit's entry on the roll.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/claims/{claim}/look",
-    operation_id = "look",
-    responses((
-        status = 200,
-        description = "The claim",
-        body = ClaimDetails,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/claims/{claim}/look")]
+#[operation_id = "look"]
+#[responds(200, "The claim", ClaimDetails, headers("ETag"))]
 fn look_at_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let (details, enrolment) = review::look(ctx, access, &path.claim)?;
@@ -470,18 +417,9 @@ fn look_at_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer 
 /// Download a claimant's photo or document.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/claims/{claim}/files/{file}",
-    operation_id = "paper",
-    responses((
-        status = 200,
-        description = "The file",
-        body = Vec<u8>,
-        content_type = "application/octet-stream",
-        headers(("Content-Disposition" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/claims/{claim}/files/{file}")]
+#[operation_id = "paper"]
+#[responds(200, "The file", "application/octet-stream", headers("Content-Disposition"))]
 async fn download_file(call: StaffCall, path: PathParams<ClaimFilePath>) -> Answer {
     let (row, bytes) = call
         .write_value(move |ctx, access| {
@@ -495,13 +433,10 @@ async fn download_file(call: StaffCall, path: PathParams<ClaimFilePath>) -> Answ
 ///
 /// If it has a photo, this enrols its phone for 180 days. Compare the photo with the name, the code
 /// and the roll's ID characters first. Only the preparatory group may change the roll.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/claims/{claim}/confirm",
-    operation_id = "confirm",
-    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
-    responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/claims/{claim}/confirm")]
+#[operation_id = "confirm"]
+#[header("If-Match", "The latest version, in quotation marks")]
+#[responds(200, "Confirmed", Claim, headers("ETag"))]
 fn confirm_claim(
     call: StaffCall,
     path: PathParams<ClaimPath>,
@@ -527,13 +462,10 @@ fn confirm_claim(
 ///
 /// If it enrols a phone, its owner can retake the photo, and a colleague can still approve it.
 /// Supervisors may reject only such claims.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/claims/{claim}/reject",
-    operation_id = "reject",
-    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
-    responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/claims/{claim}/reject")]
+#[operation_id = "reject"]
+#[header("If-Match", "The latest version, in quotation marks")]
+#[responds(200, "Rejected", Claim, headers("ETag"))]
 fn reject_claim(
     call: StaffCall,
     path: PathParams<ClaimPath>,

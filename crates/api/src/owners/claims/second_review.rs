@@ -13,8 +13,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The second reviewer's decision.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewSecondReview {
     /// Whether the claimant may vote.
     verdict: SecondVerdict,
@@ -24,11 +23,8 @@ struct NewSecondReview {
 ///
 /// The caller must be the chair or a member, and not the person who confirmed the claim. An approval
 /// is published in the poll's `late_owners`, and changes no weight.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/claims/{claim}/second-review",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/claims/{claim}/second-review")]
+#[responds(204, "Recorded")]
 fn review_late_owner(
     call: StaffCall,
     path: PathParams<ClaimPath>,

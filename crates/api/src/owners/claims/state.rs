@@ -15,7 +15,7 @@ use yepiao_store::voting::late_owner::LateOwnerState;
 use crate::owners::claims::StoredFile;
 
 /// The state of a claim.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct ClaimState {
     number: String,
     state: ClaimStatus,
@@ -23,35 +23,24 @@ pub(super) struct ClaimState {
     /// Whether the claim only requests a phone number change.
     is_phone_change: bool,
     /// The deadline for staff to answer. Present only for a pending phone number change.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
+    #[schema(format = Date)]
     due_on: Option<String>,
     created_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     decided_at: Option<Rfc3339>,
     /// Reason for a rejection.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<RejectionReason>,
     /// Whether the claimant may vote in a running poll that was announced before the claim.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     second_review: Option<LateOwnerState>,
     /// Present and true if the unit has no vote in a running poll, because that poll's roll was
     /// frozen without it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     left_out: bool,
     /// The preparatory group's answer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     answer: Option<Zeroizing<String>>,
     /// The documents. For a claim that enrols a phone, only its key lists them.
     files: Vec<StoredFile>,
     /// Present if the claim enrols a phone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     enrolment: Option<EnrolmentState>,
 }
 
@@ -83,7 +72,7 @@ impl From<Stage> for RegistrationStage {
 }
 
 /// How far the enrolment of a phone has come.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct EnrolmentState {
     /// The id of the community.
     community: String,
@@ -93,21 +82,18 @@ struct EnrolmentState {
     /// How many people have approved this phone live. With two, it needs no slip.
     live_approvals: usize,
     /// Present only if you send the key.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     own: Option<OwnEnrolment>,
 }
 
 /// What only the enrolled phone may see.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnEnrolment {
     /// The name as it was entered. Empty once erased.
     #[schema(value_type = String)]
     name: Zeroizing<String>,
     /// The six digits for the handwritten note. They can move the registration, so they are missing
     /// once it takes no more photos.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     code: Option<Zeroizing<String>>,
     /// Whether `POST …/owner/registered-pass` would sign this phone in to My Home.
     opens_home: bool,

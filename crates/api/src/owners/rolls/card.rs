@@ -11,8 +11,7 @@ use yepiao_server::views::voters::{Claim, PaperListItem, SlipListItem};
 use crate::owners::rolls::units::RollUnit;
 
 /// Selects a flat by its address.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct AddressQuery {
     /// The address in any format, such as `3-2-501` or `3栋2单元501`.
@@ -21,25 +20,20 @@ struct AddressQuery {
 }
 
 /// A flat, its voting weight, and its owner's status in ongoing polls.
-#[derive(Serialize, ToSchema)]
-#[schema(as = FlatCard)]
+#[response(as = FlatCard)]
 struct FlatDetails {
     unit: RollUnit,
     /// The voter who owns the flat, with all their units, according to the newest roll. Missing if
     /// the flat has no vote or the caller is a canvasser.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     voter: Option<RollVoter>,
     /// Ownership claims for the flat, oldest first. Missing for callers who may not see claims.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     claims: Option<Vec<Claim>>,
     /// The polls that have a frozen voter list and are not counted yet.
     polls: Vec<VoterInPoll>,
 }
 
 /// The status of a flat's owner in a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct VoterInPoll {
     /// The poll's id.
     poll: String,
@@ -50,16 +44,11 @@ struct VoterInPoll {
     made_by: Maker,
     /// Whether the poll is on paper only, so that its slips are never printed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     paper_only: bool,
     /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
     /// is a canvasser who is not assigned to the slip's building.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     slip: Option<SlipListItem>,
     /// The voter's paper ballots, oldest first. Missing unless the caller is a teller of the poll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     papers: Option<Vec<PaperListItem>>,
 }
 
@@ -89,12 +78,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
 /// buildings. Auditors have no access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/card",
-    operation_id = "card",
-    responses((status = 200, description = "The flat", body = FlatDetails))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/card")]
+#[operation_id = "card"]
+#[responds(200, "The flat", FlatDetails)]
 fn show_card(call: StaffCall, query: QueryParams<AddressQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let details = card::load_overview(ctx, access, &query.unit)?;

@@ -23,7 +23,7 @@ use crate::owners::rolls::views;
 const MAX_ACTIONS: usize = 8;
 
 /// The problems that need a decision, each with the number of affected rows.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportCauses {
     /// Number of rows that need a decision.
     waiting: usize,
@@ -36,7 +36,7 @@ struct ImportCauses {
 }
 
 /// One problem of an import and the rows that have it. A row may have several problems.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportCause {
     /// The cause's id. It stays valid while any row has this problem.
     id: String,
@@ -50,10 +50,8 @@ struct ImportCause {
     /// - `number_twice`: one ID number appears with different names.
     /// - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
     ///   picture.
-    #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<Topic>,
     /// The affected column, if exactly one is affected.
-    #[serde(skip_serializing_if = "Option::is_none")]
     column: Option<&'static str>,
     /// The text that all affected cells contain, such as `空置`. Missing if the cells differ.
     #[serde(skip_serializing_if = "String::is_empty")]
@@ -67,8 +65,7 @@ struct ImportCause {
 }
 
 /// A decision about all rows that have the same problem.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewCauseDecision {
     /// The cause's id.
     #[schema(max_length = 64)]
@@ -85,8 +82,7 @@ struct NewCauseDecision {
 }
 
 /// What to do with a row.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct RowAction {
     /// `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
     /// `leave_out` excludes the row.
@@ -100,9 +96,7 @@ struct RowAction {
 }
 
 /// Identifies a row.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = RowNamed)]
+#[request(as = RowNamed)]
 struct RowRef {
     /// The zero-based index of the table in the file. Tables that contain no roll are not counted.
     #[serde(default)]
@@ -113,8 +107,7 @@ struct RowRef {
 }
 
 /// The result of applying a decision to a batch of rows.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RowsDecided)]
+#[response(as = RowsDecided)]
 pub(super) struct BulkDecisionResult {
     /// The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one
     /// row, use that row's id from the list of decisions.
@@ -132,8 +125,7 @@ impl BulkDecisionResult {
 }
 
 /// Query parameters for listing the causes of an import's problems.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct CausesQuery {
     /// Whether to show unmasked names. Only the chair and members may do this. The access is
     /// recorded in the audit log.
@@ -142,8 +134,7 @@ struct CausesQuery {
 }
 
 /// Query parameters for listing decisions.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct DecisionsQuery {
     /// The id of a batch of decisions. If given, the batch's decisions are listed row by row.
@@ -162,8 +153,7 @@ struct DecisionsQuery {
 }
 
 /// A decision, about one row or many.
-#[derive(Serialize, ToSchema)]
-#[schema(as = DecisionMade)]
+#[response(as = DecisionMade)]
 struct DecisionListItem {
     /// The decision's id, which is needed to undo it.
     id: String,
@@ -175,7 +165,6 @@ struct DecisionListItem {
     #[serde(flatten)]
     at: views::RowLocation,
     /// The address of the first row's unit, if it is known.
-    #[serde(skip_serializing_if = "Option::is_none")]
     unit: Option<Address>,
     /// The names of the owners in the first row, masked as in the list of rows. Empty if the row
     /// was left out.
@@ -188,15 +177,13 @@ struct DecisionListItem {
 }
 
 /// An action that was applied to a row.
-#[derive(PartialEq, Eq, Serialize, ToSchema)]
-#[schema(as = ActionMade)]
+#[response(as = ActionMade)]
+#[derive(PartialEq, Eq)]
 struct ActionView {
     action: views::ActionKind,
     /// The corrected column, for the action `fix`. The new text is not returned.
-    #[serde(skip_serializing_if = "Option::is_none")]
     column: Option<&'static str>,
     /// For `confirm`: the problem that was dismissed.
-    #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
 }
 
@@ -212,16 +199,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
 /// affects.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/causes",
-    operation_id = "causes",
-    responses((
-        status = 200,
-        description = "All causes, in the order in which they are best decided",
-        body = ImportCauses
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/causes")]
+#[operation_id = "causes"]
+#[responds(200, "All causes, in the order in which they are best decided", ImportCauses)]
 async fn list_causes(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -261,18 +241,9 @@ async fn list_causes(
 ///
 /// If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
 /// members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
-    operation_id = "decide_cause",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((
-        status = 201,
-        description = "Decided",
-        body = BulkDecisionResult,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions")]
+#[header("If-Match", "The latest ETag")]
+#[responds(201, "Decided", BulkDecisionResult, headers("ETag"))]
 async fn decide_cause(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -328,16 +299,9 @@ impl NewCauseDecision {
 /// List the decisions about an import.
 ///
 /// A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
-    operation_id = "decisions",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<DecisionListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/decisions")]
+#[operation_id = "decisions"]
+#[responds(200, "A page, newest first", inline(Page<DecisionListItem>))]
 async fn list_decisions(
     call: StaffCall,
     path: PathParams<ImportPath>,

@@ -7,31 +7,29 @@ use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;
 
 /// The columns of an imported file.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportColumns {
     sheets: Vec<SampledSheet>,
 }
 
 /// A worksheet that contains a roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SampledSheet {
     /// The sheet's name; empty for text files.
     name: String,
     /// The line with the column headings.
-    #[serde(skip_serializing_if = "Option::is_none")]
     heading_line: Option<u32>,
     columns: Vec<SampledColumn>,
 }
 
 /// A column with the field that it maps to, and sample values.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SampledColumn {
     /// The column's letters in the spreadsheet program: `A`, `AB`.
     letter: String,
     heading: String,
     /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
     /// if it was not recognised.
-    #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'static str>,
     /// Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the
     /// column is empty.
@@ -45,12 +43,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the columns of an import with samples of their cells.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
-    operation_id = "columns",
-    responses((status = 200, description = "All sheets with a roll", body = ImportColumns))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/columns")]
+#[operation_id = "columns"]
+#[responds(200, "All sheets with a roll", ImportColumns)]
 async fn list_columns(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
     let (draft, preview) = load_preview(&call, path.into_inner()).await?;
     let response = call.run_computation(move || {

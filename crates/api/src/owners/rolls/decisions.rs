@@ -13,19 +13,16 @@ use crate::owners::rolls::imports::{ImportPath, load_import};
 use crate::owners::rolls::views::ColumnMapping;
 
 /// Path parameters of a decision.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct DecisionPath {
     /// The import's id.
-    #[param(value_type = String)]
     import: ImportId,
     /// The decision's id.
     decision: String,
 }
 
 /// The mapping from the file's columns to roll fields.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewColumns)]
+#[request(as = NewColumns)]
 struct ColumnMappingBody {
     /// Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`,
     /// `room`, `address`, `use`, `area`, `area_basis`, `certificate`, `name`, `id_kind`,
@@ -37,8 +34,7 @@ struct ColumnMappingBody {
 }
 
 /// A decision about a row.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewDecision {
     /// The zero-based index of the table in the file. Tables that contain no roll are not counted.
     #[serde(default)]
@@ -64,8 +60,7 @@ struct NewDecision {
 }
 
 /// A stored decision.
-#[derive(Serialize, ToSchema)]
-#[schema(as = DecisionKept)]
+#[response(as = DecisionKept)]
 struct CreatedDecision {
     /// The decision's id, which is needed to undo it.
     id: String,
@@ -199,13 +194,10 @@ where
 ///
 /// Replaces the previous mapping and is also used for the community's next file. Only the chair and
 /// members may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
-    operation_id = "map",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((status = 204, description = "Changed", headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}/roll/imports/{import}/columns")]
+#[operation_id = "map"]
+#[header("If-Match", "The latest ETag")]
+#[responds(204, "Changed", headers("ETag"))]
 async fn set_columns(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -234,18 +226,10 @@ async fn set_columns(
 ///
 /// A later decision of the same kind replaces an earlier one. Only the chair and members may do
 /// this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
-    operation_id = "take",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((
-        status = 201,
-        description = "Decided",
-        body = CreatedDecision,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports/{import}/decisions")]
+#[operation_id = "take"]
+#[header("If-Match", "The latest ETag")]
+#[responds(201, "Decided", CreatedDecision, headers("ETag"))]
 async fn decide_row(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -276,13 +260,10 @@ async fn decide_row(
 /// Undo a decision about one row, or a whole batch of decisions.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
-    operation_id = "undo",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((status = 204, description = "Undone", headers(("ETag" = String))))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}")]
+#[operation_id = "undo"]
+#[header("If-Match", "The latest ETag")]
+#[responds(204, "Undone", headers("ETag"))]
 async fn undo_decision(call: StaffCall, path: PathParams<DecisionPath>) -> Answer {
     let version = call.if_match_version();
     let (_, draft) = load_import(&call, path.import.clone()).await?;

@@ -16,8 +16,7 @@ use yepiao_server::views::unusual_values::UnusualValue;
 use crate::owners::rolls::units::RollUnit;
 
 /// A flat and its owners. Omitted fields stay as they are.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct FlatContent {
     /// The default for a new flat is `residential`, unless its address indicates another use.
     #[serde(default, rename = "use")]
@@ -53,8 +52,7 @@ struct FlatContent {
 }
 
 /// An owner of a flat.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct FlatOwner {
     /// The full name, read as in an import, or `空置` if the flat's owner is unknown.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
@@ -76,7 +74,7 @@ struct FlatOwner {
 }
 
 /// A flat as it was saved.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StoredFlat {
     #[serde(flatten)]
     flat: RollUnit,
@@ -135,11 +133,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The address survives a sale and an import. You can spell it in any usual way, so `3号楼` and `3`
 /// are the same building. The response's `link` has the roll's spelling, and its names are masked.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
-    responses((status = 200, description = "The flat", body = RollUnit, headers(("ETag" = String))))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}")]
+#[responds(200, "The flat", RollUnit, headers("ETag"))]
 fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
     let conditions = call.conditions();
     call.query(move |ctx, access| {
@@ -167,23 +162,11 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 /// registration or, with an API token, before a change by staff. A token that is limited to `roll`
 /// cannot change any flat during a poll (`roll_in_use`), or a committee member's flat
 /// (`member_flat`).
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
-    params(
-        ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag, or `*` for a flat that must exist"),
-        ("If-None-Match" = Option<String>, Header, nullable = false, description = "`*` for a flat that must be new")
-    ),
-    responses(
-        (status = 200, description = "The flat", body = StoredFlat, headers(("ETag" = String))),
-        (
-            status = 201,
-            description = "A new flat",
-            body = StoredFlat,
-            headers(("Location" = String), ("ETag" = String))
-        )
-    )
-)]
+#[route(PUT, "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}")]
+#[optional_header("If-Match", "The flat's ETag, or `*` for a flat that must exist")]
+#[optional_header("If-None-Match", "`*` for a flat that must be new")]
+#[responds(200, "The flat", StoredFlat, headers("ETag"))]
+#[responds(201, "A new flat", StoredFlat, headers("Location", "ETag"))]
 async fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>) -> Answer {
     let conditions = call.conditions();
 
@@ -234,14 +217,9 @@ fn save_flat(
 /// get 409 `flat_outdated` if an owner registered for the flat or, with an API token, if staff
 /// entered its owner, area or use. A token that is limited to `roll` may also get `roll_in_use` or
 /// `member_flat`.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
-    params(
-        ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag")
-    ),
-    responses((status = 204, description = "Removed"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}")]
+#[optional_header("If-Match", "The flat's ETag")]
+#[responds(204, "Removed")]
 fn delete_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
     let conditions = call.conditions();
     call.write(NO_BODY, move |ctx, access| {

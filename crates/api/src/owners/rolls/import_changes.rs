@@ -18,8 +18,7 @@ use crate::owners::rolls::rows::load_preview;
 use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Query parameters for listing an import's changes.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct ChangesQuery {
     /// Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are
@@ -38,10 +37,9 @@ struct ChangesQuery {
 }
 
 /// What an import would change, compared with the newest version of the roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportChanges {
     /// The id of the newest roll version. Missing if there is none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     base: Option<String>,
     /// The number of units in the `base` version.
     units_before: usize,
@@ -54,17 +52,12 @@ struct ImportChanges {
     changed: usize,
     /// The effects on owners if the file replaces the whole roll. Present only if there is a `base`
     /// and the request has neither `kind` nor `cursor`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     effects: Option<RollEffects>,
     /// Like `effects`, but for an import with `keep_others`. It is also missing if the file covers
     /// every unit, or conflicts with the units that would be kept.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     effects_keeping_others: Option<RollEffects>,
     /// The units for which part of the file would be ignored. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     warnings: Vec<ImportWarning>,
     #[serde(flatten)]
     page: Page<RollChange>,
@@ -87,16 +80,9 @@ const fn change_kind(change: &Change) -> &'static str {
 }
 
 /// List what an import would change in the roll.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/changes",
-    operation_id = "changes",
-    responses((
-        status = 200,
-        description = "A page, ordered by building, stairwell and room",
-        body = ImportChanges
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/changes")]
+#[operation_id = "changes"]
+#[responds(200, "A page, ordered by building, stairwell and room", ImportChanges)]
 async fn list_import_changes(
     call: StaffCall,
     path: PathParams<ImportPath>,

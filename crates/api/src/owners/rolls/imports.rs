@@ -26,35 +26,30 @@ use crate::owners::rolls::versions::RollVersion;
 use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet};
 
 /// Path parameters of an import.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub(super) struct ImportPath {
     /// The community's id.
-    #[param(value_type = String)]
     pub(super) community: CommunityId,
     /// The import's id.
-    #[param(value_type = String)]
     pub(super) import: ImportId,
 }
 
 /// An entry in the list of imports.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ImportListed)]
+#[response(as = ImportListed)]
 struct ImportListItem {
     id: String,
     state: ImportStatus,
     /// The account that started the import.
     begun_by: String,
     begun_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime)]
     ended_at: Option<Rfc3339>,
     /// The roll version that was created from this import.
-    #[serde(skip_serializing_if = "Option::is_none")]
     roll: Option<String>,
 }
 
 /// An import.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct RollImport {
     id: String,
     state: ImportStatus,
@@ -64,22 +59,17 @@ pub(super) struct RollImport {
     begun_by: String,
     begun_at: Rfc3339,
     /// The newest version of the roll when the file was uploaded; missing if there was none.
-    #[serde(skip_serializing_if = "Option::is_none")]
     base: Option<String>,
     /// The roll version that was created from this import.
-    #[serde(skip_serializing_if = "Option::is_none")]
     roll: Option<String>,
     /// The preview of the import's result. Missing once the import is completed or discarded.
-    #[serde(skip_serializing_if = "Option::is_none")]
     preview: Option<ImportPreview>,
     /// What the import changed. Present only in the response to rows that were sent with `take`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     result: Option<ImportResult>,
 }
 
 /// What the import would produce if it were completed now.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportPreview {
     sheets: Vec<Sheet>,
     /// The column mapping that users set by hand. Each key is a column's heading or letter, and
@@ -116,7 +106,7 @@ struct ImportPreview {
 }
 
 /// An assumption that the importer made about the file.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportNote {
     /// The kind of note.
     #[schema(example = "area_chosen")]
@@ -199,9 +189,7 @@ impl ImportPreview {
 }
 
 /// Options for saving an import as a new version of the roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = ImportOptions)]
+#[request(as = ImportOptions)]
 struct CompleteImportBody {
     /// Whether the area of parking spaces is counted. Defaults to the setting in the community's
     /// rule set.
@@ -237,8 +225,7 @@ struct CompleteImportBody {
 }
 
 /// The result of an import.
-#[derive(Serialize, ToSchema)]
-#[schema(as = TakenRoll)]
+#[response(as = TakenRoll)]
 struct ImportResult {
     /// Whether the import changed any unit, owner or phone number.
     changed: bool,
@@ -249,7 +236,6 @@ struct ImportResult {
     version: RollVersion,
     /// The units for which part of the file was ignored. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     warnings: Vec<ImportWarning>,
 }
 
@@ -268,22 +254,10 @@ pub(super) fn routes(router: &mut Router) {
 /// Accepts `.xlsx`, `.xls`, `.et`, `.docx`, HTML, and `.csv` in UTF-8, GB18030 or UTF-16, regardless
 /// of the file name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then
 /// finish with `…/take`. Only the chair and members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports",
-    operation_id = "begin",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The file, 16 MiB at most"
-    ),
-    responses((
-        status = 201,
-        description = "The import",
-        body = RollImport,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports")]
+#[operation_id = "begin"]
+#[accepts("The file, 16 MiB at most")]
+#[responds(201, "The import", RollImport, headers("Location", "ETag"))]
 async fn create_import(call: StaffCall, payload: web::Payload) -> Answer {
     start_import(call, payload, |content| Ok((upload::read(content)?, None))).await
 }
@@ -424,16 +398,9 @@ pub(super) async fn load_draft(call: &StaffCall, id: ImportId) -> Result<ImportD
 }
 
 /// List a community's roll imports.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<ImportListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(Page<ImportListItem>))]
 fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -453,17 +420,9 @@ fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer 
 }
 
 /// Get an import with a preview of its result.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}",
-    operation_id = "see",
-    responses((
-        status = 200,
-        description = "The import",
-        body = RollImport,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}")]
+#[operation_id = "see"]
+#[responds(200, "The import", RollImport, headers("ETag"))]
 async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
     let (row, draft) = load_import(&call, path.into_inner().import).await?;
 
@@ -491,21 +450,11 @@ async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
 ///
 /// If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
 /// with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/take",
-    operation_id = "accept",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses(
-        (
-            status = 201,
-            description = "A new version",
-            body = ImportResult,
-            headers(("Location" = String))
-        ),
-        (status = 200, description = "No new version, although phone numbers may have changed", body = ImportResult)
-    )
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports/{import}/take")]
+#[operation_id = "accept"]
+#[header("If-Match", "The latest ETag")]
+#[responds(201, "A new version", ImportResult, headers("Location"))]
+#[responds(200, "No new version, although phone numbers may have changed", ImportResult)]
 async fn complete_import(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -628,13 +577,10 @@ async fn write_row_batches(
 /// Discard an import and delete its file.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/roll/imports/{import}",
-    operation_id = "discard",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/roll/imports/{import}")]
+#[operation_id = "discard"]
+#[header("If-Match", "The latest ETag")]
+#[responds(204, "Deleted")]
 fn discard_import(call: StaffCall, path: PathParams<ImportPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {

@@ -23,8 +23,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The owners of a community.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerRows {
     /// One row for each owner of each unit.
     #[schema(min_items = 1, max_items = 99999)]
@@ -45,8 +44,7 @@ struct OwnerRows {
 }
 
 /// One owner of one unit. For co-owners, repeat the unit and give each owner a `share`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerRow {
     /// The building (楼栋).
     #[schema(min_length = 1, example = "1")]
@@ -237,18 +235,10 @@ const fn describe_problem(code: RowCode) -> Text {
 /// The rows go through the same checks as a spreadsheet, and the body may be as large: 16 MiB.
 /// Reports refer to `rows[0]` as line 2, as if line 1 held the headings. Only the chair and members
 /// may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/import-rows",
-    operation_id = "begin_with_rows",
-    request_body = OwnerRows,
-    responses((
-        status = 201,
-        description = "The import",
-        body = RollImport,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/import-rows")]
+#[operation_id = "begin_with_rows"]
+#[accepts(OwnerRows)]
+#[responds(201, "The import", RollImport, headers("Location", "ETag"))]
 async fn import_rows(call: StaffCall, payload: web::Payload) -> Answer {
     let media_type = call.header("content-type").and_then(|value| value.split(';').next());
     let is_json =

@@ -12,7 +12,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The namesakes on the newest version of the roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NamesakeQuestions {
     /// The version's id. Send it with the answers.
     base: String,
@@ -21,7 +21,7 @@ struct NamesakeQuestions {
 }
 
 /// All owners with one name, at least one of whom has no ID number.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NamesakeQuestion {
     /// The question's id, which is the same in every version.
     id: String,
@@ -38,7 +38,7 @@ struct NamesakeQuestion {
 }
 
 /// Somebody whom the roll treats as one person.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Namesake {
     /// The units that they own, alone or with others.
     units: Vec<Address>,
@@ -47,8 +47,6 @@ struct Namesake {
     /// Whether an earlier answer merged these units.
     is_merged: bool,
     /// Owners in this question with the same value share a phone number.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone_group: Option<usize>,
 }
 
@@ -68,11 +66,10 @@ impl From<QuestionDetails> for NamesakeQuestion {
 }
 
 /// Answers to questions about namesakes. Either all are saved or none.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NamesakeAnswers {
     /// The `base` that came with the questions.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     base: RollId,
     /// At most one answer for each question.
     #[schema(min_items = 1, max_items = 200)]
@@ -80,8 +77,7 @@ struct NamesakeAnswers {
 }
 
 /// The answer to one question.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NamesakeAnswer {
     /// The question's id.
     #[schema(max_length = 64)]
@@ -105,7 +101,7 @@ enum NamesakeVerdict {
 }
 
 /// The roll after the answers.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SavedNamesakeAnswers {
     /// The id of the newest version. It differs from `base` if owners were merged or separated.
     version: String,
@@ -130,11 +126,8 @@ fn parse_answer(index: usize, answer: NamesakeAnswer) -> Result<namesakes::Answe
 ///
 /// There is one question for each name. Until it is answered, a poll that includes these owners can
 /// neither publish its roll nor be announced. The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/namesakes/look",
-    responses((status = 200, description = "All questions", body = NamesakeQuestions))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/namesakes/look")]
+#[responds(200, "All questions", NamesakeQuestions)]
 fn list_namesakes(call: StaffCall) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let (base, questions) = namesakes::read_questions(ctx, access)?;
@@ -147,11 +140,8 @@ fn list_namesakes(call: StaffCall) -> PendingAnswer {
 ///
 /// A merge corrects the roll and is kept by later imports. It does not affect polls that are
 /// already announced. Only the chair and members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/namesakes/answers",
-    responses((status = 200, description = "Saved", body = SavedNamesakeAnswers))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/namesakes/answers")]
+#[responds(200, "Saved", SavedNamesakeAnswers)]
 fn answer_namesakes(call: StaffCall, body: Body<NamesakeAnswers>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let NamesakeAnswers { base, answers } = body.read()?;

@@ -22,8 +22,7 @@ const MAX_LISTED_LINES: usize = 8;
 const MAX_SKIP: usize = 1_000_000;
 
 /// Query parameters that select a question.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct QuestionQuery {
     /// The id of a cause. By default, the first cause that is about rows.
@@ -40,7 +39,7 @@ struct QuestionQuery {
 }
 
 /// One question about a row, a flat or an ID number.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ImportQuestion {
     /// The cause's id.
     cause: String,
@@ -61,7 +60,7 @@ struct ImportQuestion {
 }
 
 /// A row that is shown with a question.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct QuestionRow {
     #[serde(flatten)]
     at: RowLocation,
@@ -71,7 +70,6 @@ struct QuestionRow {
     names: String,
     /// The ID numbers, always masked.
     id_numbers: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
     area_centi_m2: Option<u64>,
     /// The cell in question. Empty if the row is only shown for comparison.
     found: String,
@@ -80,7 +78,7 @@ struct QuestionRow {
 }
 
 /// A predefined answer.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OfferedAnswer {
     id: String,
     /// The effect of the answer.
@@ -101,12 +99,9 @@ struct OfferedAnswer {
     names: Vec<String>,
     /// The zero-based index of the owner (within the row) or the row (within the question) that the
     /// answer refers to.
-    #[serde(skip_serializing_if = "Option::is_none")]
     position: Option<usize>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     word: Option<&'static str>,
     /// The area to use for the flat, if its rows disagree.
-    #[serde(skip_serializing_if = "Option::is_none")]
     area_centi_m2: Option<u64>,
     /// The lines that the answer leaves out.
     left_out: Vec<u32>,
@@ -119,8 +114,7 @@ struct OfferedAnswer {
 }
 
 /// A request to apply a predefined answer.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewOfferedAnswer {
     /// The cause's id.
     #[schema(max_length = 64)]
@@ -153,12 +147,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get one question about an import, with its predefined answers.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/question",
-    operation_id = "show_import_question",
-    responses((status = 200, description = "The question", body = ImportQuestion))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/causes/question")]
+#[operation_id = "show_import_question"]
+#[responds(200, "The question", ImportQuestion)]
 async fn show_question(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -248,18 +239,10 @@ fn build_answer(
 ///
 /// The answer is stored as a batch of decisions, and undone like one. Only the chair and members
 /// may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/answers",
-    operation_id = "answer_import_question",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    responses((
-        status = 201,
-        description = "Decided",
-        body = BulkDecisionResult,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports/{import}/causes/answers")]
+#[operation_id = "answer_import_question"]
+#[header("If-Match", "The latest ETag")]
+#[responds(201, "Decided", BulkDecisionResult, headers("ETag"))]
 async fn answer_question(
     call: StaffCall,
     path: PathParams<ImportPath>,

@@ -14,7 +14,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// How the newest roll compares with the official totals.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollCompleteness {
     /// Whether the roll began with a registration, and so needs official totals.
     is_required: bool,
@@ -23,17 +23,13 @@ struct RollCompleteness {
     /// Whether parking spaces belong in the totals.
     parking_counts: bool,
     /// Missing until the figures are entered. Enter them again if `parking_counts` changes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     official: Option<OfficialTotals>,
     /// Present if the roll does not match `official`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     gap: Option<RollGap>,
 }
 
 /// What differs and what to do about it, in Chinese and English.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollGap {
     zh: String,
     en: String,
@@ -65,12 +61,8 @@ fn compare(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<RollComple
 }
 
 /// Compare the roll with the community's official totals.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/official-totals",
-    operation_id = "show_official_totals",
-    responses((status = 200, description = "The comparison", body = RollCompleteness))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/official-totals")]
+#[responds(200, "The comparison", RollCompleteness)]
 fn show_official_totals(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| reply::json(200, &compare(ctx, access)?))
 }
@@ -80,12 +72,8 @@ fn show_official_totals(call: StaffCall) -> PendingAnswer {
 /// A roll that began with a registration cannot be used for a poll or a consultation until it has
 /// exactly this many units, and their area differs by less than 1 m². Import the missing flats
 /// without names. The figures are logged, and published with the roll. Only the chair may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/roll/official-totals",
-    operation_id = "save_official_totals",
-    responses((status = 200, description = "The comparison", body = RollCompleteness))
-)]
+#[route(PUT, "/api/v1/communities/{community}/roll/official-totals")]
+#[responds(200, "The comparison", RollCompleteness)]
 fn save_official_totals(call: StaffCall, body: Body<OfficialTotals>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let OfficialTotals { units, area_centi_m2, source } = body.read()?;

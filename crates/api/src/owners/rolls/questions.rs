@@ -16,8 +16,7 @@ use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::rows::rows_with_cause;
 
 /// Query parameters that select the rows for the workbook.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct QuestionsQuery {
     /// Includes only the rows with this cause id. By default, all rows that need a decision are
@@ -38,17 +37,9 @@ pub(super) fn routes(router: &mut Router) {
 /// Give it to those who have the data, such as the developer or the property company. It has
 /// addresses and owners' names, but no ID or phone numbers. Only the chair and members may download
 /// it, and the download is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/questions",
-    operation_id = "questions",
-    responses((
-        status = 200,
-        description = "A workbook",
-        body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/questions")]
+#[operation_id = "questions"]
+#[responds(200, "A workbook", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")]
 async fn download_questions(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -79,23 +70,11 @@ async fn download_questions(
 ///
 /// The answers replace the file's cells and are checked like any other cell. Only the chair and
 /// members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/answers",
-    operation_id = "answer",
-    params(("If-Match" = String, Header, description = "The latest ETag")),
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The workbook, 16 MiB at most"
-    ),
-    responses((
-        status = 201,
-        description = "Applied",
-        body = BulkDecisionResult,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports/{import}/answers")]
+#[operation_id = "answer"]
+#[header("If-Match", "The latest ETag")]
+#[accepts("The workbook, 16 MiB at most")]
+#[responds(201, "Applied", BulkDecisionResult, headers("ETag"))]
 async fn upload_answers(
     call: StaffCall,
     path: PathParams<ImportPath>,

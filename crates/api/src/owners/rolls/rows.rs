@@ -16,8 +16,7 @@ use crate::owners::rolls::names::{NameMasker, respond_with_names};
 use crate::owners::rolls::views::{self, DecisionView};
 
 /// Query parameters for filtering rows.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct RowsQuery {
     /// Which rows to list: `waiting`, `held`, `left_out` or `skipped`.
@@ -38,8 +37,7 @@ struct RowsQuery {
 }
 
 /// Query parameters for a page of corrections.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct CorrectionsQuery {
     /// Whether to show unmasked names. Only the chair and members may do this. The access is
@@ -55,12 +53,11 @@ struct CorrectionsQuery {
 }
 
 /// A row with its problems.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct ImportRow {
     #[serde(flatten)]
     at: views::RowLocation,
     /// The unit's address, if it is known.
-    #[serde(skip_serializing_if = "Option::is_none")]
     unit: Option<Address>,
     /// The owners' names. Names of natural persons are masked unless `names=true` is set.
     names: Vec<String>,
@@ -71,7 +68,7 @@ pub(super) struct ImportRow {
 }
 
 /// Why a row needs a decision.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Reason {
     /// The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`,
     /// `area_not_positive`, `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`,
@@ -80,7 +77,6 @@ struct Reason {
     /// row as no longer true.
     code: String,
     /// The affected column, if exactly one is affected.
-    #[serde(skip_serializing_if = "Option::is_none")]
     column: Option<&'static str>,
     /// The cell's content; names, ID numbers and phone numbers are masked.
     found: String,
@@ -91,7 +87,7 @@ struct Reason {
 }
 
 /// An automatic correction.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CorrectedCell {
     #[serde(flatten)]
     at: views::RowLocation,
@@ -106,9 +102,7 @@ struct CorrectedCell {
 }
 
 /// Identifies a row.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = WhichRow)]
+#[request(as = WhichRow)]
 struct RowSelector {
     /// The zero-based index of the table in the file. Tables that contain no roll are not counted.
     #[serde(default)]
@@ -119,19 +113,16 @@ struct RowSelector {
 }
 
 /// A row with its unmasked data.
-#[derive(Serialize, ToSchema)]
-#[schema(as = WholeRow)]
+#[response(as = WholeRow)]
 struct RowDetails {
     cells: Vec<CellDetails>,
 }
 
 /// A cell with its unmasked content.
-#[derive(Serialize, ToSchema)]
-#[schema(as = WholeCell)]
+#[response(as = WholeCell)]
 struct CellDetails {
     letter: String,
     heading: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'static str>,
     text: String,
 }
@@ -161,15 +152,8 @@ pub(super) async fn load_preview(
 ///
 /// Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
 /// not data rows.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/rows",
-    responses((
-        status = 200,
-        description = "A page, ordered by sheet and line",
-        body = inline(Page<ImportRow>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/rows")]
+#[responds(200, "A page, ordered by sheet and line", inline(Page<ImportRow>))]
 async fn list_rows(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -281,16 +265,9 @@ pub(super) fn row_view(
 }
 
 /// List the automatic corrections of an import.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/corrections",
-    operation_id = "corrections",
-    responses((
-        status = 200,
-        description = "A page, ordered by sheet and line",
-        body = inline(Page<CorrectedCell>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/corrections")]
+#[operation_id = "corrections"]
+#[responds(200, "A page, ordered by sheet and line", inline(Page<CorrectedCell>))]
 async fn list_corrections(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -327,12 +304,9 @@ async fn list_corrections(
 ///
 /// Use it to compare the row with documents. Only the chair and members may do this. The access is
 /// recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/imports/{import}/rows/look",
-    operation_id = "look",
-    responses((status = 200, description = "The row", body = RowDetails))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/imports/{import}/rows/look")]
+#[operation_id = "look"]
+#[responds(200, "The row", RowDetails)]
 async fn show_row(
     call: StaffCall,
     path: PathParams<ImportPath>,

@@ -10,7 +10,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A summary of the units with voting rights in one stairwell.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollStair {
     building: String,
     /// The stairwell's name. Empty for units that are not in a stairwell.
@@ -21,22 +21,15 @@ struct RollStair {
 }
 
 /// All stairwells.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollStairs {
     items: Vec<RollStair>,
 }
 
 /// List the stairwells of the newest version of the roll, with their voters and area.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/stairs",
-    operation_id = "roll_stairs",
-    responses((
-        status = 200,
-        description = "By building and stairwell; none if there is no roll",
-        body = RollStairs
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/stairs")]
+#[operation_id = "roll_stairs"]
+#[responds(200, "By building and stairwell; none if there is no roll", RollStairs)]
 fn list_stairs(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let to_view = |Stair { building, name, area, voters }| RollStair {

@@ -5,6 +5,7 @@ use actix_web::http::header;
 use yepiao_assembly::roll_import;
 use yepiao_flows::ResultExt as _;
 use yepiao_flows::accounts::access::Caller;
+use yepiao_server::prelude::route;
 use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
 use yepiao_server::{Access, Answer, Router, StaffCall, add_routes};
 
@@ -18,17 +19,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains
 /// them.
-#[utoipa::path(
-    get,
-    path = "/api/v1/roll-template",
-    operation_id = "template",
-    responses((
-        status = 200,
-        description = "A workbook",
-        body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-    ))
-)]
+#[route(GET, "/api/v1/roll-template")]
+#[operation_id = "template"]
+#[responds(200, "A workbook", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")]
 async fn download_template(call: StaffCall<Caller>) -> Answer {
     call.query_value(|_, _| Ok(())).await?;
     let workbook = call

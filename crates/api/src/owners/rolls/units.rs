@@ -22,16 +22,14 @@ use crate::owners::rolls::versions::{RollVersion, USE_LABELS};
 use crate::owners::rolls::views::{LookupPurposeBody, RollEffects};
 
 /// Path parameters of a unit.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct UnitPath {
     /// The unit's id.
-    #[param(value_type = String)]
     unit: UnitId,
 }
 
 /// Query parameters for filtering units.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct BuildingQuery {
     /// Returns only the units of this building. The name can be written in any format, such as `3`
     /// or `3号楼`.
@@ -39,7 +37,7 @@ struct BuildingQuery {
 }
 
 /// A unit.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct RollUnit {
     /// The unit's id. It changes when anything about the unit changes.
     id: String,
@@ -51,7 +49,6 @@ pub(super) struct RollUnit {
     #[serde(rename = "use")]
     purpose: UnitUse,
     /// The area in 0.01 m². Missing if the caller is a canvasser.
-    #[serde(skip_serializing_if = "Option::is_none")]
     area_centi_m2: Option<u64>,
     /// Masked names of the right holders.
     names: String,
@@ -107,52 +104,44 @@ impl ListRow for UnitSummary {
 }
 
 /// A building with its number of units.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Building {
     name: String,
     units: i64,
 }
 
 /// All buildings.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Buildings {
     items: Vec<Building>,
 }
 
 /// A unit with its right holders.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct UnitOwners {
     #[serde(flatten)]
     unit: Address,
     owners: Vec<UnitOwner>,
     /// The co-owner who votes on behalf of all right holders.
-    #[serde(skip_serializing_if = "Option::is_none")]
     representative: Option<String>,
 }
 
 /// A right holder.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct UnitOwner {
     name: String,
     /// The kind of ID number. Missing if there is no ID number.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     kind: Option<IdentityKind>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     guardian: Option<String>,
     /// Whether the owner has died.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     is_deceased: bool,
     /// The last four characters of the ID number. Missing if the caller is a canvasser.
-    #[serde(skip_serializing_if = "Option::is_none")]
     last_four: Option<String>,
     /// Phone numbers, with the preferred one first. Empty if the caller is a canvasser.
     phones: Vec<String>,
     /// When staff last added or changed the SMS number. Missing if the number came from the first
     /// roll, or if the caller is a canvasser.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone_changed_at: Option<Rfc3339>,
 }
 
@@ -169,16 +158,9 @@ pub(super) fn routes(router: &mut Router) {
 /// List the units of the newest version of the roll.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/units",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, ordered by building, stairwell and room",
-        body = inline(ListPage<RollUnit>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/units")]
+#[operation_id = "list"]
+#[responds(200, "A page, ordered by building, stairwell and room", inline(ListPage<RollUnit>))]
 fn list_units(
     call: StaffCall,
     filter: QueryParams<BuildingQuery>,
@@ -193,12 +175,9 @@ fn list_units(
 }
 
 /// List the buildings with their number of units.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/buildings",
-    operation_id = "buildings",
-    responses((status = 200, description = "A page, ordered by name", body = Buildings))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/buildings")]
+#[operation_id = "buildings"]
+#[responds(200, "A page, ordered by name", Buildings)]
 fn list_buildings(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let items = units::buildings(ctx, access)?
@@ -212,12 +191,9 @@ fn list_buildings(call: StaffCall) -> PendingAnswer {
 /// Get a unit's right holders and their contact data.
 ///
 /// The request and its purpose are recorded in the audit log. Canvassers see only names.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/units/{unit}/look",
-    operation_id = "look",
-    responses((status = 200, description = "The right holders", body = UnitOwners))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/units/{unit}/look")]
+#[operation_id = "look"]
+#[responds(200, "The right holders", UnitOwners)]
 fn show_owners(
     call: StaffCall,
     path: PathParams<UnitPath>,
@@ -249,8 +225,7 @@ fn show_owners(
 }
 
 /// The correction of a unit. Fields that are omitted stay as they are.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct UnitCorrection {
     /// The reason for the correction, and the document that supports it. It is stored with the new
     /// version of the roll.
@@ -293,8 +268,7 @@ impl UnitCorrection {
 }
 
 /// A right holder of a corrected unit.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OwnerCorrection {
     #[schema(value_type = String, min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
@@ -324,12 +298,9 @@ struct OwnerCorrection {
 /// may do this.
 ///
 /// A value that an import would hold for review gives 422, with the import's code in `errors`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
-    operation_id = "correct",
-    responses((status = 200, description = "The newest version of the roll", body = RollVersion))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/units/{unit}/correct")]
+#[operation_id = "correct"]
+#[responds(200, "The newest version of the roll", RollVersion)]
 fn correct_unit(
     call: StaffCall,
     path: PathParams<UnitPath>,
@@ -343,31 +314,26 @@ fn correct_unit(
 }
 
 /// What a correction would do.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CorrectionEffects {
     #[serde(flatten)]
     effects: RollEffects,
     /// The owners who are missing from the new list, as positions in the response of `look`.
     /// Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     removed_owners: Vec<usize>,
     /// The committee members and alternates who would lose the unit, and so perhaps their place.
     /// Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     affected_members: Vec<String>,
 }
 
 /// Preview how correcting a unit would affect owners.
 ///
 /// It changes nothing. Only the chair and members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/units/{unit}/preview",
-    operation_id = "effects",
-    responses((status = 200, description = "The effects", body = CorrectionEffects))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/units/{unit}/preview")]
+#[operation_id = "effects"]
+#[responds(200, "The effects", CorrectionEffects)]
 fn preview_correction(
     call: StaffCall,
     path: PathParams<UnitPath>,

@@ -16,32 +16,27 @@ use crate::owners::rolls::decisions::CheckedChange;
 use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Path parameters of a roll version.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 pub(super) struct VersionPath {
     /// The community's id.
-    #[param(value_type = String)]
     pub(super) community: CommunityId,
     /// The version's id.
-    #[param(value_type = String)]
     pub(super) version: RollId,
 }
 
 /// Path parameters that identify a pair of voters who share some right holders.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct OverlapPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The version's id.
-    #[param(value_type = String)]
     version: RollId,
     /// The `pair` id from the list of overlaps.
     pair: String,
 }
 
 /// Selects an older version to compare with.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct BaseVersionQuery {
     /// The id of the older version to compare with. Defaults to the previous version.
@@ -107,8 +102,7 @@ impl RollVersion {
 }
 
 /// A roll version, with the number of possible problems of each kind.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RollVersionLooked)]
+#[response(as = RollVersionLooked)]
 struct RollVersionDetails {
     #[serde(flatten)]
     version: RollVersion,
@@ -117,7 +111,6 @@ struct RollVersionDetails {
     /// `only_uncounted_units`.
     findings: std::collections::BTreeMap<&'static str, usize>,
     /// The reason for an amendment.
-    #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
 }
 
@@ -141,7 +134,7 @@ const fn finding_as_str(finding: &Finding) -> &'static str {
 }
 
 /// Two voters who share some right holders, but not all.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Overlap {
     /// The id of this pair of voters. It is the same in every version that contains them.
     pair: String,
@@ -149,12 +142,11 @@ struct Overlap {
     /// Masked names of the shared right holders.
     shared: Vec<String>,
     /// The decision about this pair of voters. Missing until one is made.
-    #[serde(skip_serializing_if = "Option::is_none")]
     decision: Option<OverlapDecision>,
 }
 
 /// The decision not to merge two voters who share some right holders.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OverlapDecision {
     reason: String,
     /// The account that made the decision.
@@ -179,8 +171,7 @@ impl From<overlaps::Overlap> for Overlap {
 }
 
 /// The reason for not merging two voters who share some right holders.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct OverlapReason {
     #[schema(min_length = 1, max_length = 500, example = "夫妻一方单独所有的车位房")]
     reason: String,
@@ -199,16 +190,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the versions of the roll.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/versions",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<RollVersion>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/versions")]
+#[operation_id = "list"]
+#[responds(200, "A page, newest first", inline(Page<RollVersion>))]
 fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -224,12 +208,9 @@ fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer
 }
 
 /// Get a roll version, including the number of findings that need review.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/versions/{version}",
-    operation_id = "show",
-    responses((status = 200, description = "The version", body = RollVersionDetails))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/versions/{version}")]
+#[operation_id = "show"]
+#[responds(200, "The version", RollVersionDetails)]
 fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query(move |ctx, _| {
         let (row, roll) = version::load_roll(ctx, &path.community, &path.version)?;
@@ -250,16 +231,9 @@ fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer
 }
 
 /// List the differences between a version and an older one.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/versions/{version}/changes",
-    operation_id = "changes",
-    responses((
-        status = 200,
-        description = "A page, ordered by building, stairwell and room",
-        body = inline(Page<RollChange>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/changes")]
+#[operation_id = "changes"]
+#[responds(200, "A page, ordered by building, stairwell and room", inline(Page<RollChange>))]
 fn list_changes(
     call: StaffCall,
     path: PathParams<VersionPath>,
@@ -291,15 +265,8 @@ fn list_changes(
 ///
 /// The two voters are not merged, but somebody has to check each pair. If more than ten voters
 /// share one right holder, each of them is paired only with the next one.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps",
-    responses((
-        status = 200,
-        description = "A page, ordered by voter",
-        body = inline(Page<Overlap>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/overlaps")]
+#[responds(200, "A page, ordered by voter", inline(Page<Overlap>))]
 fn list_overlaps(
     call: StaffCall,
     path: PathParams<VersionPath>,
@@ -323,11 +290,8 @@ fn list_overlaps(
 /// Record why two overlapping voters are not merged.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}",
-    responses((status = 201, description = "Recorded", body = Overlap))
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}")]
+#[responds(201, "Recorded", Overlap)]
 fn decide_overlap(
     call: StaffCall,
     path: PathParams<OverlapPath>,
@@ -341,12 +305,10 @@ fn decide_overlap(
 }
 
 /// A request to restore an older version of the roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Restoration)]
+#[request(as = Restoration)]
 struct RestoreVersionBody {
     /// The id of the newest version that the caller has seen.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     base: RollId,
     /// The reason for restoring the version. It is stored with the new version.
     #[schema(min_length = 1, max_length = 1000, example = "收错了文件，只有一套房")]
@@ -362,15 +324,10 @@ struct RestoreVersionBody {
 /// A poll follows the restore if it only undoes corrections that staff made since the roll was
 /// published. Otherwise, publish the roll again. Polls whose meeting was announced keep their roll.
 /// Only the chair and members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
-    operation_id = "restore",
-    responses(
-        (status = 201, description = "The new version", body = RollVersion),
-        (status = 200, description = "Nothing changes. The newest version", body = RollVersion)
-    )
-)]
+#[route(POST, "/api/v1/communities/{community}/roll/versions/{version}/restore")]
+#[operation_id = "restore"]
+#[responds(201, "The new version", RollVersion)]
+#[responds(200, "Nothing changes. The newest version", RollVersion)]
 async fn restore_version(
     call: StaffCall,
     path: PathParams<VersionPath>,
@@ -392,7 +349,7 @@ async fn restore_version(
 }
 
 /// What restoring an older version of the roll would do.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RestorationPreview {
     #[serde(flatten)]
     effects: RollEffects,
@@ -418,12 +375,9 @@ impl From<restore::Prediction> for RestorationPreview {
 /// Preview which flats and owners restoring an older version of the roll would affect.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/versions/{version}/preview",
-    operation_id = "effects",
-    responses((status = 200, description = "The effects", body = RestorationPreview))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/preview")]
+#[operation_id = "effects"]
+#[responds(200, "The effects", RestorationPreview)]
 fn preview_restoration(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let prediction = restore::predict_restoration(ctx, access, &path.version)?;

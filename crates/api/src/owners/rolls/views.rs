@@ -11,7 +11,7 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Address, serde_name};
 
 /// The effects that a roll change would have on owners.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct RollEffects {
     /// The number of responses in open surveys and recorded votes that would stop counting, because
     /// the signer would no longer own the flat.
@@ -20,13 +20,9 @@ pub(super) struct RollEffects {
     changed_phones: usize,
     /// The number of owners with a confirmed claim who would no longer be listed for their unit.
     /// Missing if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lost_registrations: Option<usize>,
     /// The number of right holders who would stay in their unit but lose their ID number, counted
     /// once per unit. Missing if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lost_id_numbers: Option<usize>,
 }
 
@@ -44,15 +40,13 @@ impl From<Effects> for RollEffects {
 /// A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
 /// or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
 /// unit in `overwrite` when you take the import. The preview of a restore has these warnings too.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct ImportWarning {
     /// `registration_kept` or `correction_kept`.
     #[schema(example = "registration_kept")]
     code: &'static str,
     unit: Address,
     /// The claim's reference number. Missing for a correction.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     claim_number: Option<String>,
     /// The warning in Chinese.
     zh: String,
@@ -81,8 +75,8 @@ pub(super) enum ActionKind {
 enum_schemas!(ActionKind as "ImportActionKind");
 
 /// The position of a row in a file.
-#[derive(Clone, Copy, Serialize, ToSchema)]
-#[schema(as = At)]
+#[response(as = At)]
+#[derive(Clone, Copy)]
 pub(super) struct RowLocation {
     /// The zero-based index of the table in the file. Tables that contain no roll are not counted.
     table: usize,
@@ -97,25 +91,23 @@ impl From<RowPosition> for RowLocation {
 }
 
 /// A worksheet that contains a roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct Sheet {
     /// The sheet's name; empty for text files.
     name: String,
     /// The line with the column headings.
-    #[serde(skip_serializing_if = "Option::is_none")]
     heading_line: Option<u32>,
     columns: Vec<SheetColumn>,
 }
 
 /// A column and the field that it maps to.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SheetColumn {
     /// The column's letters in the spreadsheet program: `A`, `AB`.
     letter: String,
     heading: String,
     /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
     /// if it was not recognised.
-    #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'static str>,
 }
 
@@ -135,17 +127,14 @@ impl From<Layout> for Sheet {
 pub(super) type ColumnMapping = BTreeMap<String, String>;
 
 /// A decision about a row.
-#[derive(Serialize, ToSchema)]
-#[schema(as = DecisionTaken)]
+#[response(as = DecisionTaken)]
 pub(super) struct DecisionView {
     /// The decision's id, which is needed to undo it.
     id: String,
     pub(super) action: ActionKind,
     /// The corrected column, for the action `fix`. The new text is not returned.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) column: Option<&'static str>,
     /// For `confirm`: the problem that was dismissed.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) code: Option<String>,
     #[serde(skip_serializing_if = "String::is_empty")]
     reason: String,
@@ -169,9 +158,7 @@ impl From<&RecordedDecision> for DecisionView {
 }
 
 /// The reason for viewing personal data.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = LookPurpose)]
+#[request(as = LookPurpose)]
 pub(super) struct LookupPurposeBody {
     /// Why the data is needed: `call`, `slips`, `meeting`, `complaint` or `identity`.
     #[schema(example = "call")]

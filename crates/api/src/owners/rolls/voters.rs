@@ -64,16 +64,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the voters of a roll version, masked as on the public roll.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/versions/{version}/voters",
-    operation_id = "voters",
-    responses((
-        status = 200,
-        description = "A page, ordered by number",
-        body = inline(ListPage<RollVoter>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/voters")]
+#[operation_id = "voters"]
+#[responds(200, "A page, ordered by number", inline(ListPage<RollVoter>))]
 fn list_voters(
     call: StaffCall,
     path: PathParams<VersionPath>,

@@ -5,22 +5,20 @@ use yepiao_flows::owners::rolls::words;
 use yepiao_server::prelude::*;
 
 /// Path parameters of a saved word replacement.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ReplacementPath {
     /// The replacement's id.
     word: String,
 }
 
 /// A community's saved word replacements, at most 200.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RollWords)]
+#[response(as = RollWords)]
 struct WordReplacementList {
     words: Vec<WordReplacement>,
 }
 
 /// A saved replacement: imports read the cell text `word` as `meaning`.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RollWord)]
+#[response(as = RollWord)]
 struct WordReplacement {
     id: String,
     /// The import in which the replacement was defined.
@@ -46,12 +44,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// If all rows with the same problem contain the same word, the decision about these rows is saved
 /// as a replacement. It is then also applied to the community's other files.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/roll/words",
-    operation_id = "list_words",
-    responses((status = 200, description = "All words, oldest first", body = WordReplacementList))
-)]
+#[route(GET, "/api/v1/communities/{community}/roll/words")]
+#[responds(200, "All words, oldest first", WordReplacementList)]
 fn list_words(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
         let rows = words::list(ctx, access)?.into_iter();
@@ -70,12 +64,9 @@ fn list_words(call: StaffCall) -> PendingAnswer {
 ///
 /// Unfinished and future imports then need a new decision about the word. Only the chair and
 /// members may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/roll/words/{word}",
-    operation_id = "forget_word",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/roll/words/{word}")]
+#[operation_id = "forget_word"]
+#[responds(204, "Deleted")]
 fn delete_replacement(call: StaffCall, path: PathParams<ReplacementPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         if words::delete(ctx, access, &path.word)? {

@@ -40,6 +40,7 @@ use yepiao_server::http::reply;
 use yepiao_server::http::session::session_response;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
 use yepiao_server::outside::gateway::Outbox;
+use yepiao_server::prelude::request;
 use yepiao_server::state::tour::{Job, JobFailure, Tour};
 use yepiao_server::views::demo::to_demo_people;
 use yepiao_server::views::rolls::Unit;
@@ -91,8 +92,7 @@ pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
 }
 
 /// The account to sign in as.
-#[derive(Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct DemoSignIn {
     login: String,
 }
@@ -107,8 +107,7 @@ struct TourStatus<'s> {
     failed: Option<&'s JobFailure>,
 }
 
-#[derive(Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct DemoOwner {
     unit: Unit,
     #[schema(value_type = String)]

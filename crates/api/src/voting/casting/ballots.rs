@@ -18,8 +18,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// An encrypted and signed ballot.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewBallot {
     /// The ballot's JSON. It is sent as a string because the signature covers its exact bytes.
     ballot: String,
@@ -29,7 +28,7 @@ struct NewBallot {
 }
 
 /// The service's signed confirmation that a ballot is logged.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Receipt {
     /// A signed note with the ballot's index in the log.
     receipt: String,
@@ -38,20 +37,18 @@ struct Receipt {
 }
 
 /// Path parameters of a ballot's tracker.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TrackerPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The tracker, with `-` and `_` instead of `+` and `/`.
     tracker: String,
 }
 
 /// Path parameters that select ballots by a tracker prefix.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ShortCodePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored,
     /// and full-width characters are accepted. I and L are read as 1, O as 0.
@@ -60,7 +57,7 @@ struct ShortCodePath {
 }
 
 /// The ballots that match a short code.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Trackers {
     /// The full trackers in base64. The list is empty if no ballot matches, and almost never has
     /// more than one entry.
@@ -74,11 +71,8 @@ struct Trackers {
 ///
 /// The voter's device encrypts the ballot. Use `yepiao vote` or the JavaScript module at
 /// `/api/ballot.mjs`, or implement section 4 of the [ballot format](/api/docs/belenios-format.md).
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/ballots",
-    responses((status = 201, description = "Accepted and logged", body = Receipt))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/ballots")]
+#[responds(201, "Accepted and logged", Receipt)]
 async fn cast_ballot(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -114,11 +108,8 @@ async fn cast_ballot(
 /// Get the receipt of a ballot.
 ///
 /// Use this if a ballot was cast but the response was lost.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/receipts/{tracker}",
-    responses((status = 200, description = "The receipt", body = Receipt))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/receipts/{tracker}")]
+#[responds(200, "The receipt", Receipt)]
 async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     let tracker = path.tracker.replace('-', "+").replace('_', "/");
@@ -139,11 +130,8 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
 ///
 /// A match does not prove that the ballot is logged. To verify that, fetch the receipt with the
 /// full tracker.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/trackers/{code}",
-    responses((status = 200, description = "The matching tracking codes", body = Trackers))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/trackers/{code}")]
+#[responds(200, "The matching tracking codes", Trackers)]
 async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {

@@ -19,8 +19,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Query parameters of an inclusion proof: the entry's index and the log's size.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct InclusionQuery {
     /// Index of the entry, starting at 0.
@@ -32,8 +31,7 @@ struct InclusionQuery {
 }
 
 /// Query parameters of a consistency proof: the old and the new size of the log.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 #[serde(deny_unknown_fields)]
 struct ConsistencyQuery {
     /// Number of entries in the older checkpoint.
@@ -45,41 +43,29 @@ struct ConsistencyQuery {
 }
 
 /// The hashes of a proof (RFC 6962), hexadecimal.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Proof {
     /// The hash of the entry. Present only in inclusion proofs.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     leaf: Option<String>,
     proof: Vec<String>,
 }
 
 /// An entry of the log.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Entry {
     index: u64,
     /// The entry's hash in the Merkle tree.
     hash: String,
     /// The entry's canonical JSON. Missing until voting has ended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entry: Option<String>,
 }
 
 /// Get the log's signed checkpoint.
 ///
 /// Returns a signed note in the C2SP tlog-checkpoint format.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/log/checkpoint",
-    operation_id = "checkpoint",
-    responses((
-        status = 200,
-        description = "A signed note",
-        body = String,
-        content_type = "text/plain"
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/log/checkpoint")]
+#[operation_id = "checkpoint"]
+#[responds(200, "A signed note", "text/plain")]
 async fn show_checkpoint(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.look_up(move |ctx| {
@@ -97,12 +83,9 @@ async fn show_checkpoint(call: Call, path: PathParams<PublicPollPath>) -> Answer
 }
 
 /// Get a proof that an entry is in the log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/log/inclusion",
-    operation_id = "inclusion",
-    responses((status = 200, description = "The proof", body = Proof))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/log/inclusion")]
+#[operation_id = "inclusion"]
+#[responds(200, "The proof", Proof)]
 fn prove_inclusion(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -117,12 +100,9 @@ fn prove_inclusion(
 }
 
 /// Get a proof that an older version of the log is a prefix of a newer version.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/log/consistency",
-    operation_id = "consistency",
-    responses((status = 200, description = "The proof", body = Proof))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/log/consistency")]
+#[operation_id = "consistency"]
+#[responds(200, "The proof", Proof)]
 fn prove_consistency(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -140,12 +120,9 @@ fn prove_consistency(
 /// Until voting has ended, only their hashes are returned. Once the record is no longer public,
 /// entries about individual voters are also returned only as hashes, unless the caller may download
 /// the record.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/log/entries",
-    operation_id = "entries",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Entry>)))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/log/entries")]
+#[operation_id = "entries"]
+#[responds(200, "A page, oldest first", inline(Page<Entry>))]
 async fn list_entries(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -190,12 +167,9 @@ async fn list_entries(
 }
 
 /// Get the public keys for checking tokens.
-#[utoipa::path(
-    get,
-    path = "/.well-known/jwks.json",
-    operation_id = "keys",
-    responses((status = 200, description = "A key set (RFC 7517)", body = JwkSet))
-)]
+#[route(GET, "/.well-known/jwks.json")]
+#[operation_id = "keys"]
+#[responds(200, "A key set (RFC 7517)", JwkSet)]
 async fn list_keys(call: Call) -> Answer {
     let keys = JwkSet { keys: call.service().tokens().jwks() };
     Ok(reply::send(reply::with_one_minute_cache(

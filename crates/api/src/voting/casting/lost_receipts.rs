@@ -11,15 +11,14 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A receipt for a ballot that is missing from the log.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewLostReceipt {
     /// The signed receipt that the voter received.
     receipt: String,
 }
 
 /// A receipt that is now recorded in the log.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct LostReceipt {
     /// The zero-based index of the log entry that contains the receipt's digest.
     index: u64,
@@ -29,8 +28,7 @@ struct LostReceipt {
 }
 
 /// A receipt that will be recorded when the log is resumed.
-#[derive(Serialize, ToSchema)]
-#[schema(as = HeldReceipt)]
+#[response(as = HeldReceipt)]
 struct PendingReceipt {
     /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to
     /// vote again.
@@ -42,18 +40,9 @@ struct PendingReceipt {
 /// Accepts any receipt that the service signed but that does not match the log. The log and the
 /// record then show that this voter had voted; the choices cannot be recovered. Sending the same
 /// receipt again returns the same entry.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/lost-receipts",
-    responses(
-        (status = 201, description = "Logged", body = LostReceipt),
-        (
-            status = 202,
-            description = "Stored until the log is resumed after a restore",
-            body = PendingReceipt
-        )
-    )
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/lost-receipts")]
+#[responds(201, "Logged", LostReceipt)]
+#[responds(202, "Stored until the log is resumed after a restore", PendingReceipt)]
 async fn hand_in_receipt(
     call: Call,
     path: PathParams<PublicPollPath>,

@@ -14,8 +14,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A link to the real-name service's page.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RealNameLink)]
+#[response(as = RealNameLink)]
 struct IdentityLinkView {
     /// The external service's URL, which the voter opens.
     #[schema(value_type = String)]
@@ -25,9 +24,7 @@ struct IdentityLinkView {
 }
 
 /// A person identified by a real-name service.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = SeenPerson)]
+#[request(as = SeenPerson)]
 struct IdentityReport {
     /// The reference from the URL that the voter opened.
     #[schema(max_length = 64)]
@@ -44,12 +41,9 @@ struct IdentityReport {
 ///
 /// Returns the URL for the voter to open. The voting page then polls for its token. A new request
 /// invalidates the previous URL.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/official",
-    operation_id = "refer",
-    responses((status = 201, description = "Where to send the voter", body = IdentityLinkView))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions/official")]
+#[operation_id = "refer"]
+#[responds(201, "Where to send the voter", IdentityLinkView)]
 async fn refer_to_service(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -79,21 +73,16 @@ async fn refer_to_service(
 /// Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256
 /// of `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a
 /// report twice is safe. The response does not reveal whether the person was the voter.
-#[utoipa::path(
-    post,
-    path = "/api/v1/identity/confirmations",
-    operation_id = "report",
-    params(
-        (
-            "Yepiao-Timestamp" = i64,
-            Header,
-            description = "Unix time in seconds, within five minutes of the server's clock"
-        ),
-        ("Yepiao-Key" = String, Header, description = "Name of the key"),
-        ("Yepiao-Signature" = String, Header, description = "The signature")
-    ),
-    responses((status = 204, description = "Recorded"))
+#[route(POST, "/api/v1/identity/confirmations")]
+#[operation_id = "report"]
+#[header(
+    "Yepiao-Timestamp",
+    "Unix time in seconds, within five minutes of the server's clock",
+    i64
 )]
+#[header("Yepiao-Key", "Name of the key")]
+#[header("Yepiao-Signature", "The signature")]
+#[responds(204, "Recorded")]
 async fn report_person(call: Call, body: Body<IdentityReport>) -> Answer {
     let bytes = body.try_bytes().map_err(|code| call.problem(code.into()))?;
     let signed_request = SignedRequest::new(|name| call.header(name), &bytes);

@@ -9,8 +9,7 @@ use yepiao_server::views::requests::OwnRequest;
 use yepiao_server::views::rolls::Unit;
 
 /// A request for a slip or a paper ballot. Identify the household with either `unit` or `session`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewOwnRequest {
     unit: Option<Unit>,
     /// The voting session, if the requester has the slip.
@@ -27,7 +26,7 @@ struct NewOwnRequest {
 }
 
 /// A request that was recorded.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CreatedOwnRequest {
     /// Send this in the `Yepiao-Secret` header to check the request's status. It grants no other
     /// access.
@@ -47,11 +46,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Notifies staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket
 /// for the open one. The rate limit is the same as for sign-in attempts.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/voter-requests/own",
-    responses((status = 201, description = "Recorded", body = CreatedOwnRequest))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/voter-requests/own")]
+#[responds(201, "Recorded", CreatedOwnRequest)]
 async fn create_own_request(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -89,12 +85,9 @@ async fn create_own_request(
 }
 
 /// Get the state of a request.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/voter-requests/own",
-    params(("Yepiao-Secret" = String, Header, description = "The request's ticket")),
-    responses((status = 200, description = "The request", body = OwnRequest))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/voter-requests/own")]
+#[header("Yepiao-Secret", "The request's ticket")]
+#[responds(200, "The request", OwnRequest)]
 fn show_own_request(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     let ticket = call.secret();
     call.query_anonymous(move |ctx| {

@@ -7,7 +7,7 @@ use yepiao_server::prelude::*;
 use crate::voting::casting::sessions::SessionBody;
 
 /// A voter's reminder.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct VoterReminder {
     /// When the reminder will be sent.
     at: Rfc3339,
@@ -15,15 +15,14 @@ struct VoterReminder {
 
 /// The stairwell (单元) whose voters should be reminded. Write its name exactly as in the turnout
 /// list.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewStairReminder {
     building: String,
     stair: String,
 }
 
 /// A reminder for the voters of one stairwell (单元).
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StairReminder {
     building: String,
     stair: String,
@@ -38,7 +37,7 @@ impl From<reminders::StairReminder> for StairReminder {
 }
 
 /// A summary of a poll's reminders.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ReminderSummary {
     /// The number of voters who asked for a reminder.
     requested: i64,
@@ -58,11 +57,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The reminder is sent once, about two days before voting ends. If fewer than four days are left,
 /// it is sent halfway through the remaining time. No second factor is needed.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
-    responses((status = 200, description = "Scheduled", body = VoterReminder))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions/reminder")]
+#[responds(200, "Scheduled", VoterReminder)]
 async fn request_reminder(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -80,11 +76,8 @@ async fn request_reminder(
 ///
 /// The chair can do this at most once every three days per stairwell. Messages are held back
 /// between 21:00 and 08:00. The response does not reveal the recipients.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/reminders",
-    responses((status = 202, description = "Queued", body = StairReminder))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/reminders")]
+#[responds(202, "Queued", StairReminder)]
 fn remind_stair(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -101,11 +94,8 @@ fn remind_stair(
 }
 
 /// List the reminders sent to whole stairwells, and count the reminders that voters requested.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/reminders",
-    responses((status = 200, description = "The reminders", body = ReminderSummary))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/reminders")]
+#[responds(200, "The reminders", ReminderSummary)]
 fn list_reminders(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

@@ -21,8 +21,7 @@ fn identify_by(serial: Zeroizing<String>) -> impl Fn(&mut Context<'_>) -> Result
 }
 
 /// A slip sent by SMS.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct SentSlip {
     /// The serial in the message. Spaces, hyphens and lower case are accepted.
     #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
@@ -30,9 +29,7 @@ struct SentSlip {
 }
 
 /// The information that proves the voter's identity.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = ReleaseAsked)]
+#[request(as = ReleaseAsked)]
 struct CredentialRequest {
     #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
     serial: Zeroizing<String>,
@@ -48,8 +45,7 @@ struct CredentialRequest {
 }
 
 /// The credential that is given to a verified voter. Only the voter's page may use it.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Released)]
+#[response(as = Released)]
 struct CredentialResponse {
     /// The poll's id.
     poll: String,
@@ -67,12 +63,9 @@ struct CredentialResponse {
 ///
 /// The code goes to the phone that received the slip. The serial of a printed slip is treated as
 /// unknown and refused.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/sent-slips/code",
-    operation_id = "ask_for_code",
-    responses((status = 201, description = "Sent", body = CodeSent))
-)]
+#[route(POST, "/api/v1/public/sent-slips/code")]
+#[operation_id = "ask_for_code"]
+#[responds(201, "Sent", CodeSent)]
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
@@ -91,12 +84,9 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
 ///
 /// Requires the serial, the code and the last four characters of the ID number. Each retrieval is
 /// logged.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/sent-slips/release",
-    operation_id = "release",
-    responses((status = 200, description = "Released", body = CredentialResponse))
-)]
+#[route(POST, "/api/v1/public/sent-slips/release")]
+#[operation_id = "release"]
+#[responds(200, "Released", CredentialResponse)]
 async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer {
     call.check_attempt_limit()?;
     let CredentialRequest { serial, challenge, code, last_four } =

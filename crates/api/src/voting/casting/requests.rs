@@ -8,20 +8,17 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::LiveMethod;
 
 /// Path parameters of a voter's request.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct VoterRequestPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The request's id.
-    #[param(value_type = String)]
     request: VoterRequestId,
 }
 
 /// A request for a paper ballot or a new slip. It identifies the voter by address, which can be in
 /// any format.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewVoterRequest {
     #[schema(max_length = 100, example = "3")]
     building: String,
@@ -35,7 +32,7 @@ struct NewVoterRequest {
 }
 
 /// The phone numbers that were left with a request.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RequestCallbacks {
     /// Oldest first.
     callbacks: Vec<RequestCallback>,
@@ -45,14 +42,13 @@ struct RequestCallbacks {
 }
 
 /// A number to call back. Anybody can leave one, so check who answers.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RequestCallback {
     way: Way,
     #[schema(value_type = String)]
     phone: Zeroizing<String>,
     /// Where the caller wants the paper ballot posted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false)]
+    #[schema(value_type = Option<String>)]
     address: Option<Zeroizing<String>>,
     is_address_approved: bool,
 }
@@ -64,8 +60,7 @@ impl From<Callback> for RequestCallback {
 }
 
 /// An address that the owner has confirmed.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct AddressApproval {
     /// The address, exactly as the request has it.
     #[schema(value_type = String, max_length = 200)]
@@ -86,11 +81,8 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Notifies staff; nothing is voided. The response is the same for every address on the roll. A
 /// repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/voter-requests",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/voter-requests")]
+#[responds(204, "Recorded")]
 async fn request_by_address(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -111,11 +103,11 @@ async fn request_by_address(
 ///
 /// Anybody can leave an address for any flat. First ask the owner in person, by video, or by calling
 /// a number that came with the roll. Her ballot then prints with this address.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address",
-    responses((status = 204, description = "Approved"))
+#[route(
+    POST,
+    "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address"
 )]
+#[responds(204, "Approved")]
 fn approve_address(
     call: StaffCall,
     path: PathParams<VoterRequestPath>,
@@ -133,11 +125,8 @@ fn approve_address(
 /// Get the callback numbers that absent owners left with a request.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
-    responses((status = 200, description = "The numbers", body = RequestCallbacks))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look")]
+#[responds(200, "The numbers", RequestCallbacks)]
 async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
     let response = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -156,11 +145,8 @@ async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> 
 ///
 /// This is not needed after replacing the slip or handing over the paper ballot, because these
 /// close the request automatically.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
-    responses((status = 204, description = "Done"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done")]
+#[responds(204, "Done")]
 fn finish_request(call: StaffCall, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;

@@ -32,7 +32,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A nonce for one proof of possession.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Challenge {
     /// 32 bytes in hexadecimal.
     nonce: String,
@@ -41,9 +41,7 @@ struct Challenge {
 }
 
 /// A Schnorr proof of possession. Both numbers are decimal strings.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Possession)]
+#[request(as = Possession)]
 struct PossessionProof {
     /// `Hq("yepiao/session/v1|" ‖ weborigin ‖ "|" ‖ φ ‖ "|" ‖ credential ‖ "|" ‖ nonce ‖ "|" ‖ A)`.
     ///
@@ -58,8 +56,7 @@ struct PossessionProof {
 }
 
 /// A slip's serial, with proof that the caller holds the slip's credential.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewSession {
     /// The public credential.
     #[schema(max_length = 64)]
@@ -77,8 +74,7 @@ struct NewSession {
 }
 
 /// A voting session that is waiting for the second factor.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CastSession)]
+#[response(as = CastSession)]
 struct VotingSession {
     /// Secret that identifies the session from now on.
     session: String,
@@ -88,35 +84,25 @@ struct VotingSession {
     levels: Vec<Identification>,
     /// True if the poll's roll has no mobile number for the voter, otherwise missing. Requesting
     /// a code then fails with `voter_has_no_phone`, even if `levels` includes `sms`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lacks_phone: Option<bool>,
     /// Whether a change of the flat's owners is waiting for a second staff member's approval.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     is_owner_change_pending: bool,
     /// When staff last approved a phone for one of this flat's owners. Show it, so that an owner who
     /// did not register can object.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     approved_at: Option<Rfc3339>,
     /// When the session expires if no second factor is confirmed.
     expires_at: Rfc3339,
     voter: SlipVoter,
     /// The voter's currently valid ballot. Missing if there is none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     counts: Option<CurrentBallot>,
     /// The tracker (查票码) of the last ballot cast with this slip's credential, even if that
     /// ballot does not count. Missing if there is none. Its receipt is at `receipts/{tracker}`,
     /// with `-` and `_` instead of `+` and `/`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     tracker: Option<String>,
     /// A sentence for each ballot in the voter's name that staff voided or replaced. Missing if
     /// there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     ballot_notes: Vec<BilingualText>,
     /// Whether a ballot can be replaced.
     revote: Revote,
@@ -124,17 +110,15 @@ struct VotingSession {
     paper_requested: bool,
     /// The error code that casting a ballot would return now. Missing if a ballot would be
     /// accepted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, example = "voted_already")]
+    #[schema(example = "voted_already")]
     hindrance: Option<&'static str>,
     /// The voter's estimated share of each cost. Missing if the poll has no shared costs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     shares: Vec<OwnShare>,
 }
 
 /// The voter's details, as printed on the slip.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct SlipVoter {
     building: String,
     stair: String,
@@ -153,28 +137,23 @@ struct SlipVoter {
 }
 
 /// A voter's currently valid ballot.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CurrentBallot {
     on_paper: bool,
     at: Rfc3339,
     /// The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     tracker: Option<String>,
 }
 
 /// Identifies a voting session.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = CastSessionId)]
+#[request(as = CastSessionId)]
 pub(super) struct SessionBody {
     #[schema(value_type = String, max_length = 64)]
     pub(super) session: Zeroizing<String>,
 }
 
 /// The details of a one-time code that was sent by SMS.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CastCodeSent)]
+#[response(as = CastCodeSent)]
 pub(super) struct CodeSent {
     /// Identifies the sent code. Send it back together with the code.
     challenge: String,
@@ -187,8 +166,6 @@ pub(super) struct CodeSent {
     wait_seconds: i64,
     /// When the code will be sent.
     sends_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
 }
 
@@ -210,8 +187,7 @@ impl CodeSent {
 }
 
 /// The second factor.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct SecondFactor {
     #[schema(value_type = String, max_length = 64)]
     session: Zeroizing<String>,
@@ -229,8 +205,7 @@ struct SecondFactor {
 }
 
 /// A voting session, with the proofs that staff have approved this phone.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct CheckedPasses {
     #[schema(value_type = String, max_length = 64)]
     session: Zeroizing<String>,
@@ -248,8 +223,7 @@ enum Level {
 }
 
 /// A new proof of possession for a session whose voter was identified.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Renewal {
     #[schema(value_type = String, max_length = 64)]
     session: Zeroizing<String>,
@@ -261,7 +235,7 @@ struct Renewal {
 }
 
 /// A token for casting a ballot.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CastToken {
     /// The token to send in the header `Authorization: Bearer …`.
     access_token: String,
@@ -350,12 +324,9 @@ fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer 
 /// Get a nonce for a proof of possession.
 ///
 /// It can be used once, within two minutes.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/challenges",
-    operation_id = "ask_challenge",
-    responses((status = 201, description = "A nonce", body = Challenge))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/challenges")]
+#[operation_id = "ask_challenge"]
+#[responds(201, "A nonce", Challenge)]
 async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.look_up(move |ctx| {
@@ -370,12 +341,9 @@ async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answe
 ///
 /// Requires the slip's serial and a proof of possession of its credential, as defined in section 11
 /// of the [protocol](/api/docs/protocol.md).
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions",
-    operation_id = "begin",
-    responses((status = 201, description = "Started", body = VotingSession))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions")]
+#[operation_id = "begin"]
+#[responds(201, "Started", VotingSession)]
 async fn begin_session(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -431,11 +399,8 @@ async fn begin_session(
 }
 
 /// Send a code to the phone number on the roll.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/code",
-    responses((status = 201, description = "Sent", body = CodeSent))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions/code")]
+#[responds(201, "Sent", CodeSent)]
 async fn send_code(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -457,12 +422,9 @@ async fn send_code(
 ///
 /// The factor is the code that was sent or, if the rule set allows it, the last four characters of
 /// the ID number. Returns a token.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/confirm",
-    operation_id = "confirm",
-    responses((status = 200, description = "Identity confirmed", body = CastToken))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions/confirm")]
+#[operation_id = "confirm"]
+#[responds(200, "Identity confirmed", CastToken)]
 async fn confirm_code(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -485,11 +447,8 @@ async fn confirm_code(
 ///
 /// Returns a voting token with the level `witness`, `photo` or `two_witnesses`. Owner tokens from
 /// an SMS sign-in are never accepted.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/check",
-    responses((status = 200, description = "Identity confirmed", body = CastToken))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions/check")]
+#[responds(200, "Identity confirmed", CastToken)]
 async fn use_check(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -506,12 +465,9 @@ async fn use_check(
 ///
 /// Requires a new proof of possession. After a witness has confirmed the session, use this to get
 /// the first token.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/cast-sessions/token",
-    operation_id = "renew",
-    responses((status = 200, description = "Renewed", body = CastToken))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/cast-sessions/token")]
+#[operation_id = "renew"]
+#[responds(200, "Renewed", CastToken)]
 async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Renewal>) -> Answer {
     let Renewal { session, credential, nonce, proof } =
         body.read().map_err(|failure| call.problem(failure))?;

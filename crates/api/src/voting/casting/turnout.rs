@@ -22,8 +22,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The turnout, together with the total number and area of all eligible voters.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Turnout)]
+#[response(as = Turnout)]
 struct TurnoutView {
     took_part: PeopleAndArea,
     entitled: PeopleAndArea,
@@ -36,30 +35,23 @@ impl From<Turnout> for TurnoutView {
 }
 
 /// Turnout of a whole poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollTurnout {
     /// The turnout so far. It is missing during voting if the rule set requires it to be hidden.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     turnout: Option<TurnoutView>,
     /// Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
     /// the last ballot has been logged, because each increase would identify a flat.
     area_is_rounded: bool,
     /// Whether two thirds of the voters and of the area have taken part, judging by the exact
     /// figures. It is missing whenever `turnout` is.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     quorum_reached: Option<bool>,
     /// Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
     /// be so many that `turnout` says little, and otherwise `partial`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     coverage: Option<Coverage>,
 }
 
 /// The turnout of one stairwell (单元).
-#[derive(Serialize, ToSchema)]
-#[schema(as = OfStair)]
+#[response(as = OfStair)]
 struct StairTurnout {
     building: String,
     stair: String,
@@ -69,8 +61,6 @@ struct StairTurnout {
     /// The names of the canvassers assigned to this building.
     canvassers: Vec<String>,
     /// The recorded voters plus those ticked at a ballot box. Present if the poll has an `estimate`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     estimated: Option<PeopleAndArea>,
 }
 
@@ -118,30 +108,25 @@ impl ListRow for StairTurnout {
 }
 
 /// Turnout of all stairwells that the caller may see.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Stairs)]
+#[response(as = Stairs)]
 struct TurnoutByStair {
     stairs: Vec<StairTurnout>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     estimate: Option<TurnoutEstimate>,
 }
 
 /// The cumulative turnout at the end of a day.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TurnoutDay {
     /// The date in the community's time zone.
     #[schema(format = Date)]
     day: String,
     took_part: PeopleAndArea,
     /// `took_part` plus the ticks entered by then. Present while ballot boxes may hold votes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     estimated: Option<PeopleAndArea>,
 }
 
 /// The turnout by day.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TurnoutDays {
     /// One entry per day, from the opening until today or the end of voting. The last entry is the
     /// total turnout.
@@ -150,12 +135,9 @@ struct TurnoutDays {
 }
 
 /// Get a poll's turnout by number of people and by area.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/turnout",
-    operation_id = "public",
-    responses((status = 200, description = "The turnout so far", body = PollTurnout))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/turnout")]
+#[operation_id = "public"]
+#[responds(200, "The turnout so far", PollTurnout)]
 async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
@@ -186,12 +168,9 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
 ///
 /// Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
 /// `Accept` header asks for it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/turnout",
-    operation_id = "by_stair",
-    responses((status = 200, description = "The turnout so far", body = TurnoutByStair))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/turnout")]
+#[operation_id = "by_stair"]
+#[responds(200, "The turnout so far", TurnoutByStair)]
 async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
     let view = call.query_value(move |ctx, access| {
         let (stairs, estimate) = turnout::by_stair(ctx, access, &path.poll)?;
@@ -224,11 +203,8 @@ async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
 ///
 /// Paper ballots are included; voided ballots are not. Canvassers get only their assigned
 /// buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/turnout/days",
-    responses((status = 200, description = "The turnout so far", body = TurnoutDays))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/turnout/days")]
+#[responds(200, "The turnout so far", TurnoutDays)]
 fn count_by_day(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let daily = turnout::daily_turnout(ctx, access, &path.poll)?;

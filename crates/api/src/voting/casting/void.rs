@@ -5,19 +5,16 @@ use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 
 /// Path parameters of a voter.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct VoterBallotPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }
 
 /// The reason for voiding a ballot.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Voiding)]
+#[request(as = Voiding)]
 struct VoidBallotBody {
     /// The reason, published with the name of the person who decided. It must not contain other
     /// people's names.
@@ -26,8 +23,7 @@ struct VoidBallotBody {
 }
 
 /// A voided ballot.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Voided)]
+#[response(as = Voided)]
 struct VoidedBallot {
     /// The index of the log entry that records the voiding.
     index: u64,
@@ -43,12 +39,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The decision is recorded in the public log. The voter can vote again until voting ends. Only the
 /// chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
-    operation_id = "take_out",
-    responses((status = 200, description = "Voided", body = VoidedBallot))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot")]
+#[operation_id = "take_out"]
+#[responds(200, "Voided", VoidedBallot)]
 fn void_ballot(
     call: StaffCall,
     path: PathParams<VoterBallotPath>,

@@ -15,8 +15,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The slip's serial, and the digits on the voter's page.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Attestation {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
@@ -26,21 +25,17 @@ struct Attestation {
 }
 
 /// The details that a witness compares with the voter's identity document.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ExpectedVoter {
     /// The flat on the slip.
     unit: Address,
     /// The owners' full names. The list can be empty if the voter is the developer.
     names: Vec<String>,
     /// The person whom the owners have chosen to vote for them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     representative: Option<String>,
     /// Whether the voter is the developer.
     is_developer: bool,
     /// A warning for the witness if the flat's owners have changed, or a change is waiting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     owner_note: Option<BilingualText>,
 }
 
@@ -48,11 +43,8 @@ struct ExpectedVoter {
 ///
 /// The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
 /// log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/attestations/look",
-    responses((status = 200, description = "The voter", body = ExpectedVoter))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/attestations/look")]
+#[responds(200, "The voter", ExpectedVoter)]
 async fn look_up_voter(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -78,12 +70,9 @@ async fn look_up_voter(
 /// Confirm a voter's identity.
 ///
 /// Only tellers and canvassers may do this. They must first look at the voter's identity document.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/attestations",
-    operation_id = "attest",
-    responses((status = 204, description = "Confirmed, so the voter can continue"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/attestations")]
+#[operation_id = "attest"]
+#[responds(204, "Confirmed, so the voter can continue")]
 async fn attest_voter(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -8,8 +8,7 @@ use yepiao_server::prelude::*;
 use crate::voting::counting::VersionQuery;
 
 /// Query parameters that select one of a poll's certificates.
-#[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct CertificateQuery {
     /// Set to `true` to get the version from before any recount or annulment.
     original: Option<bool>,
@@ -30,12 +29,9 @@ pub(super) fn routes(router: &mut Router) {
 /// The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`, and its SHA-256
 /// is the result code. It has head counts and verdicts, but no exact area for any answer, unless
 /// the poll was counted by version 0.7.0 or earlier.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/certificate.jws",
-    operation_id = "certificate",
-    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/certificate.jws")]
+#[operation_id = "certificate"]
+#[responds(200, "A JWS", "text/plain")]
 async fn download_certificate(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -58,11 +54,8 @@ async fn download_certificate(
 ///
 /// The public certificate has this one's SHA-256 in its field `exact`. Do not post it, because its
 /// areas can reveal a household's choice. Downloads are logged.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/certificate.jws",
-    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/certificate.jws")]
+#[responds(200, "A JWS", "text/plain")]
 async fn download_exact_certificate(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -17,17 +17,14 @@ struct Votes {
 }
 
 /// A number of voters. Their area could reveal who they are, so it depends on the `edition`.
-#[derive(Deserialize, Serialize, ToSchema)]
+#[response]
+#[derive(Deserialize)]
 struct Tally {
     people: u64,
     /// The exact area in 0.01 m². The public edition has it only for the poll's whole turnout.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area: Option<u64>,
     /// Takes the place of `area` in the public edition, for an answer's total (`both`) and for a
     /// turnout that leaves out blank ballots.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area_range: Option<AreaRange>,
 }
 
@@ -164,14 +161,12 @@ struct ResultSentence {
 
 /// Whether the votes are `below`, `exactly` at or `above` the required majority, by number of
 /// voters and by area.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = Standings)]
+#[response(as = Standings)]
+#[derive(Deserialize)]
 struct MajorityComparison {
     people: String,
     /// The public edition has this only for the poll's whole turnout, because `exactly` would give
     /// a total away.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area: Option<String>,
 }
 
@@ -219,8 +214,8 @@ struct MatterOutcome {
 }
 
 /// The result of a choice between several options.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = ChoiceDecided)]
+#[response(as = ChoiceDecided)]
+#[derive(Deserialize)]
 struct ChoiceResult {
     title: String,
     /// The legal category, as stated in `package.json`.
@@ -234,8 +229,6 @@ struct ChoiceResult {
     options: Vec<OptionVotes>,
     readings: ChoiceOutcomes,
     /// The winning option. Missing if no option has the required majority.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     winner: Option<NamedOffer>,
     /// The options that go into a run-off, in the announced order. Empty unless a first round ended
     /// with `no_decision`.
@@ -253,7 +246,8 @@ struct ChoiceOutcomes {
 
 /// The outcome of a choice under one rule for blank and invalid ballots. Options are identified by
 /// their zero-based position in the announced order.
-#[derive(Deserialize, Serialize, ToSchema)]
+#[response]
+#[derive(Deserialize)]
 struct ChoiceOutcome {
     took_part: Tally,
     /// How the turnout compares with the required two thirds.
@@ -263,8 +257,6 @@ struct ChoiceOutcome {
     /// `carried` if an option has the required majority, or `rejected` if the owners turned them
     /// all down.
     verdict: MatterVerdict,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     winner: Option<u64>,
     run_off: Vec<u64>,
 }

@@ -53,19 +53,10 @@ pub(super) fn routes(router: &mut Router) {
 /// The record and its archives stop being public 30 days after the poll is final or cancelled. A
 /// download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
 /// logged. Other requests get `410`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/record",
-    operation_id = "record",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip",
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/record")]
+#[operation_id = "record"]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "A ZIP archive", "application/zip", headers("ETag"))]
 async fn download_record(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -77,19 +68,10 @@ async fn download_record(
 /// Download the archive of the count by number of voters.
 ///
 /// The archive can be read by `belenios-tool`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/people.bel",
-    operation_id = "people",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "An archive",
-        body = Vec<u8>,
-        content_type = "application/octet-stream",
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/people.bel")]
+#[operation_id = "people"]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "An archive", "application/octet-stream", headers("ETag"))]
 async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::People, Version::Current).await
 }
@@ -98,19 +80,10 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
 ///
 /// The archive can be read by `belenios-tool`. It is public only if the full record is, as with
 /// signed ballots. Otherwise the answer is `403`, and the archive is in the full record.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/area.bel",
-    operation_id = "area",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "An archive",
-        body = Vec<u8>,
-        content_type = "application/octet-stream",
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/area.bel")]
+#[operation_id = "area"]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "An archive", "application/octet-stream", headers("ETag"))]
 async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::Area, Version::Current).await
 }

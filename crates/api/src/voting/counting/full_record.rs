@@ -19,18 +19,9 @@ pub(super) fn routes(router: &mut Router) {
 /// It is the public record together with `area.bel` and the exact areas, so `yepiao verify` can
 /// check every area majority. Do not publish it, because it can reveal a household's choice.
 /// Downloads are logged.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/record",
-    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip",
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/record")]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "A ZIP archive", "application/zip", headers("ETag"))]
 async fn download_full_record(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -47,21 +38,10 @@ async fn download_full_record(
 ///
 /// Trustees check it before they sign and decrypt. They can download it from the end of voting
 /// until the result is final. Downloads are logged.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/trustee/record",
-    params(
-        ("Yepiao-Secret" = String, Header, description = "The part of the trustee's link after `#`"),
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip",
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/trustee/record")]
+#[header("Yepiao-Secret", "The part of the trustee's link after `#`")]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "A ZIP archive", "application/zip", headers("ETag"))]
 async fn download_trustee_record(call: Call) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();

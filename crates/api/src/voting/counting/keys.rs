@@ -17,17 +17,9 @@ pub(super) fn routes(router: &mut Router) {
 /// The set has one key, `keys.certificate` from the poll's `opening.json`. It is available as soon
 /// as the opening is prepared, and never changes. Save it before voting starts: a key that you
 /// fetch together with `certificate.jws` proves only that both came from the same server.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/jwks.json",
-    operation_id = "keys",
-    responses((
-        status = 200,
-        description = "A key set (RFC 7517)",
-        body = JwkSet,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/jwks.json")]
+#[operation_id = "keys"]
+#[responds(200, "A key set (RFC 7517)", JwkSet, headers("ETag"))]
 fn list_keys(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         polls::load_public(ctx, &path.poll)?;

@@ -16,10 +16,10 @@ mod trustee;
 pub(crate) use files::HEAD_PATHS;
 use yepiao_flows::voting::results::counting::Version;
 use yepiao_server::Router;
+use yepiao_server::prelude::query_params;
 
 /// Query parameter that selects a version of a corrected result.
-#[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct VersionQuery {
     /// Set to `true` to get the version from before any recount or annulment. A result's state,
     /// rulings and disclosure are always the current ones.

@@ -12,10 +12,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a voter of a public poll.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PublicVoterPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The voter's number on the roll.
     #[param(value_type = i64, minimum = 1)]
@@ -23,14 +22,11 @@ struct PublicVoterPath {
 }
 
 /// The participants, without their choices.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Participants)]
+#[response(as = Participants)]
 struct ParticipantsView {
     /// When the result was published.
     published_at: Rfc3339,
     /// The deadline for objections to the result. The list is removed once the result is final.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     until: Option<Rfc3339>,
     /// The number of participants and their total area in 0.01 m², as stated on the certificate.
     took_part: Weights,
@@ -42,17 +38,9 @@ struct ParticipantsView {
 ///
 /// The list is available from the publication of the result until the result is final. After that,
 /// the response is `410`. An owner who is listed but did not vote can object.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/participants",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page",
-        body = ParticipantsView,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/participants")]
+#[operation_id = "list"]
+#[responds(200, "A page", ParticipantsView, headers("ETag"))]
 fn list_participants(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -87,16 +75,8 @@ fn list_participants(
 /// The proof is a signed note which states only that a ballot for this voter's flats was counted.
 /// `yepiao verify --extract` checks it against the record. It is available for as long as the list
 /// of participants is. Returns `404` for voters who did not take part.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/voters/{number}/extract",
-    responses((
-        status = 200,
-        description = "A signed note",
-        body = String,
-        content_type = "text/plain"
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/voters/{number}/extract")]
+#[responds(200, "A signed note", "text/plain")]
 fn download_extract(call: Call, path: PathParams<PublicVoterPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let number = path.number.parse().ok().ok_or(Error::NotFound)?;

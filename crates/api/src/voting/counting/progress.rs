@@ -34,8 +34,7 @@ enum CountStage {
 }
 
 /// The progress of a count, including each trustee's status.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CountShown)]
+#[response(as = CountShown)]
 pub(super) struct CountProgress {
     /// The poll's id.
     poll: String,
@@ -44,43 +43,28 @@ pub(super) struct CountProgress {
     stage: CountStage,
     /// The closing statement that the trustees sign. It covers both encrypted sums, and the log up
     /// to the entry for the paper tally sheet.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     statement: Option<String>,
     /// The SHA-256 of the closing statement. The trustees compare it with each other by telephone.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     statement_digest: Option<String>,
     /// Number of ballots in the sums.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ballots: Option<i64>,
     /// How many holders of the joint key are needed to decrypt the totals.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     threshold: Option<i64>,
     trustees: Vec<TrusteeStatus>,
 }
 
 /// One trustee's progress in the count.
-#[derive(Serialize, ToSchema)]
-#[schema(as = TrusteePart)]
+#[response(as = TrusteePart)]
 struct TrusteeStatus {
     /// The trustee's number, starting at 1.
     place: i64,
     name: String,
     /// When the trustee signed the statement.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signed_at: Option<Rfc3339>,
     /// The exact text of the signed statement. It saves the other trustees from loading and
     /// checking the record again.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     signature: Option<String>,
     /// When the trustee submitted the shares of both sums.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     shared_at: Option<Rfc3339>,
 }
 
@@ -138,17 +122,9 @@ impl From<Progress> for CountProgress {
 }
 
 /// Get the progress of a count.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/count",
-    operation_id = "how_far",
-    responses((
-        status = 200,
-        description = "The progress",
-        body = CountProgress,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/count")]
+#[operation_id = "how_far"]
+#[responds(200, "The progress", CountProgress, headers("ETag"))]
 fn show_progress(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let progress = CountProgress::from(counting::progress(ctx, &path.poll)?);

@@ -68,7 +68,7 @@ impl From<AreaCheck> for ItemAreaCheck {
 }
 
 /// The result of a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollResult {
     /// The poll's id.
     poll: String,
@@ -78,13 +78,9 @@ struct PollResult {
     edition: ResultEdition,
     counted_at: Rfc3339,
     /// When the result was published (公示).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     published_at: Option<Rfc3339>,
     /// The deadline for objections. After it, the result becomes final automatically if all
     /// objections are answered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     comments_until: Option<Rfc3339>,
     /// Number of objections to this poll, on any topic, that the preparatory group has not answered
     /// yet.
@@ -94,8 +90,6 @@ struct PollResult {
     /// SHA-256 of the public record. It changes after a correction or a new disclosure.
     record_digest: String,
     /// What must happen before the result can become final.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     awaiting: Option<Awaited>,
     /// The positions of the annulled items, starting at 0. They keep their figures in `certified`,
     /// but decide nothing.
@@ -103,59 +97,44 @@ struct PollResult {
     /// The rulings on this result, oldest first. An order that is still `proposed` has no effect.
     rulings: Vec<ResultRuling>,
     /// SHA-256 of the certificate that this one replaces.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     supersedes: Option<String>,
     /// SHA-256 of the current certificate, if you asked for an original that has been replaced.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     superseded_by: Option<String>,
     /// The id of an earlier poll on which this one was based, if its result has since been
     /// annulled or corrected. The disclosure then has a warning.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     undermined_by: Option<String>,
     /// What each item has decided, in ballot order. Use this to name the winners.
     items: Vec<ResultItem>,
     certified: Certificate,
     /// How the voters of the counted online ballots were identified. Unused methods are left out.
     /// Absent if version 0.7.0 or earlier added up the ballots.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     id_methods: Option<Vec<IdMethodCount>>,
     disclosure: ResultDisclosure,
     /// The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
     /// poll valid. Present if the disclosure's `level` is `warning`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     headline_warning: Option<BilingualText>,
     /// The warnings about local law to show beside the result, one on each line. They say that the
     /// result is `partial`, that Yepiao does not apply the local rules, that a first assembly has
     /// not adopted its rules, or that phone votes may not be accepted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     place_warning: Option<BilingualText>,
     /// Present and true if owners could also vote on the official platform. The figures and
     /// verdicts then cover only the paper ballots, so do not present them as the outcome.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     partial: bool,
     /// Present for the current result if the rule `non_response` is `follows_majority`, until the
     /// poll's personal data is erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     second_tally: Option<ResultSecondTally>,
 }
 
 /// The number of counted online ballots that rest on one ID method.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct IdMethodCount {
     level: Identification,
     ballots: usize,
 }
 
 /// What an item has decided. Its figures are at the same position in `certified.items`.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ResultItem {
     /// `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
     /// lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
@@ -164,8 +143,6 @@ struct ResultItem {
     /// the item was annulled or no committee was formed.
     winners: Vec<RankedCandidate>,
     /// Present in the public edition.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area_check: Option<ItemAreaCheck>,
 }
 
@@ -303,17 +280,9 @@ impl PollResult {
 /// A secret ballot's result has the `edition` `public`, whoever asks. For its exact areas, use
 /// `GET /communities/{community}/polls/{poll}/result`. The edition is `full` if the ballots are
 /// signed or posted, or if the poll was counted by version 0.7.0 or earlier.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/result",
-    operation_id = "outcome",
-    responses((
-        status = 200,
-        description = "The result",
-        body = PollResult,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/result")]
+#[operation_id = "outcome"]
+#[responds(200, "The result", PollResult, headers("ETag"))]
 async fn show_result(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -335,11 +304,8 @@ async fn show_result(
 /// Exact areas can reveal a home's choice in a secret ballot, so do not publish them. The access is
 /// recorded in the audit log, at most once an hour for each person. The response is `410` once the
 /// poll's record has been erased.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/result",
-    responses((status = 200, description = "The result's full edition", body = PollResult))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/result")]
+#[responds(200, "The result's full edition", PollResult)]
 async fn show_exact_result(
     call: StaffCall,
     path: PathParams<PollPath>,

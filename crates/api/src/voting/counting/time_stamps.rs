@@ -17,20 +17,16 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The time stamps issued for a poll so far.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollTimeStamps {
     /// The stamp of `opening.json`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     opening: Option<PollTimeStamp>,
     /// The stamp of `certificate.jws`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     certificate: Option<PollTimeStamp>,
 }
 
 /// The contents of a time stamp. The service has not verified the authority's signature.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollTimeStamp {
     /// SHA-256 of the file, hexadecimal.
     digest: String,
@@ -56,16 +52,8 @@ fn find_stamp(
 ///
 /// Polls are time-stamped only if the operator has configured a time-stamping authority. The stamps
 /// are issued a few seconds after the opening and after the count.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/time-stamps",
-    responses((
-        status = 200,
-        description = "The time stamps",
-        body = PollTimeStamps,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/time-stamps")]
+#[responds(200, "The time stamps", PollTimeStamps, headers("ETag"))]
 fn show_time_stamps(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
@@ -78,16 +66,8 @@ fn show_time_stamps(call: Call, path: PathParams<PublicPollPath>) -> PendingAnsw
 /// Download the time stamp of `opening.json`.
 ///
 /// Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/opening.tsr",
-    responses((
-        status = 200,
-        description = "A time stamp",
-        body = Vec<u8>,
-        content_type = "application/timestamp-reply"
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/opening.tsr")]
+#[responds(200, "A time stamp", "application/timestamp-reply")]
 async fn download_opening_stamp(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_stamp(call, path.into_inner().poll, StampedKind::Opening, "opening.tsr").await
 }
@@ -95,16 +75,8 @@ async fn download_opening_stamp(call: Call, path: PathParams<PublicPollPath>) ->
 /// Download the time stamp of `certificate.jws`.
 ///
 /// Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/certificate.tsr",
-    responses((
-        status = 200,
-        description = "A time stamp",
-        body = Vec<u8>,
-        content_type = "application/timestamp-reply"
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/certificate.tsr")]
+#[responds(200, "A time stamp", "application/timestamp-reply")]
 async fn download_certificate_stamp(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_stamp(call, path.into_inner().poll, StampedKind::Certificate, "certificate.tsr").await
 }

@@ -10,9 +10,7 @@ use yepiao_server::prelude::*;
 use crate::voting::counting::progress::CountProgress;
 
 /// A trustee's signature.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = SignatureGiven)]
+#[request(as = SignatureGiven)]
 struct SignatureBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -22,9 +20,7 @@ struct SignatureBody {
 }
 
 /// A trustee's decryption shares.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = ShareGiven)]
+#[request(as = ShareGiven)]
 struct ShareBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -34,8 +30,7 @@ struct ShareBody {
 }
 
 /// The count as a trustee sees it.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CountOfTrustee)]
+#[response(as = CountOfTrustee)]
 struct TrusteeCount {
     /// The trustee's number, starting at 1.
     place: i64,
@@ -67,12 +62,9 @@ pub(super) fn routes(router: &mut Router) {
 /// Submit a signature of the closing statement.
 ///
 /// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/trustee/signature",
-    operation_id = "sign",
-    responses((status = 200, description = "The updated progress", body = TrusteeCount))
-)]
+#[route(POST, "/api/v1/public/trustee/signature")]
+#[operation_id = "sign"]
+#[responds(200, "The updated progress", TrusteeCount)]
 async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
     call.check_attempt_limit()?;
     let SignatureBody { secret, signature } =
@@ -87,12 +79,9 @@ async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
 ///
 /// This is possible once enough trustees have signed the closing statement. The shares are checked
 /// before they are stored, and can never be changed. Submitting them again has no effect.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/trustee/share",
-    operation_id = "share",
-    responses((status = 200, description = "The updated progress", body = TrusteeCount))
-)]
+#[route(POST, "/api/v1/public/trustee/share")]
+#[operation_id = "share"]
+#[responds(200, "The updated progress", TrusteeCount)]
 async fn submit_share(call: Call, body: Body<ShareBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
     let ShareBody { secret, share } = body.read().map_err(|failure| call.problem(failure))?;

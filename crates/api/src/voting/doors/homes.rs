@@ -33,8 +33,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Query parameters that select homes.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 pub(super) struct HomesQuery {
     /// Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
     building: Option<String>,
@@ -140,14 +139,14 @@ enum ParticipationShown {
 }
 
 /// A stairwell (单元).
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomesStair {
     building: String,
     stair: String,
 }
 
 /// The counts of the homes that the caller may see, and what a phone needs to work offline.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomesSummary {
     /// The server time, which a phone uses to correct its own clock.
     now: Rfc3339,
@@ -174,8 +173,7 @@ struct HomesSummary {
 }
 
 /// The delivery of several homes' slips.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewDeliveries {
     /// The voters' numbers.
     #[schema(min_items = 1, max_items = 200)]
@@ -187,24 +185,23 @@ struct NewDeliveries {
 }
 
 /// The deliveries that were recorded.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RecordedDeliveries {
     /// The ids with which each can be taken back.
     deliveries: Vec<String>,
 }
 
 /// Path parameters of a home.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct HomePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }
 
 /// The numbers that came with the roll. There may be none.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NumbersToCall {
     #[schema(value_type = Vec<String>)]
     phones: Vec<Zeroizing<String>>,
@@ -215,15 +212,8 @@ struct NumbersToCall {
 /// There is one row for each voter, and it never shows a choice. Use `state=open` for the homes
 /// that have neither taken part nor been seen at a box. Canvassers get only their own buildings, and
 /// no spreadsheet.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/homes",
-    responses((
-        status = 200,
-        description = "A page, in the order of the roll",
-        body = inline(ListPage<HomeView>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/homes")]
+#[responds(200, "A page, in the order of the roll", inline(ListPage<HomeView>))]
 fn list_homes(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -253,11 +243,8 @@ fn list_homes(
 /// Count the homes in each state.
 ///
 /// Canvassers get only their own buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/homes/summary",
-    responses((status = 200, description = "The counts", body = HomesSummary))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/homes/summary")]
+#[responds(200, "The counts", HomesSummary)]
 fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -297,11 +284,8 @@ fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 ///
 /// Homes without an undelivered printed slip are skipped. Neither the caller nor the person who
 /// delivered the slips can approve these owners afterwards.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/homes/deliveries",
-    responses((status = 201, description = "Recorded", body = RecordedDeliveries))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/deliveries")]
+#[responds(201, "Recorded", RecordedDeliveries)]
 fn deliver_to_homes(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -320,11 +304,8 @@ fn deliver_to_homes(
 /// Get the phone numbers of a home whose next action is `call`.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call",
-    responses((status = 200, description = "The numbers", body = NumbersToCall))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call")]
+#[responds(200, "The numbers", NumbersToCall)]
 async fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> Answer {
     let response = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

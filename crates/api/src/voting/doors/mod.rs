@@ -14,14 +14,13 @@ use yepiao_server::prelude::*;
 use yepiao_store::voting::visit::PhotoRule;
 
 /// The rule that says which deliveries need a photo.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewPhotoRule {
     photo_rule: PhotoRule,
 }
 
 /// The draft of a public notice.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DeliveryNotice {
     /// The notice's id.
     notice: String,
@@ -42,11 +41,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// A delivery without the required photo is still recorded, but it is marked in the register. Only
 /// the chair may set the rule.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
-    responses((status = 204, description = "Set"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule")]
+#[responds(204, "Set")]
 fn set_photo_rule(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -63,11 +59,8 @@ fn set_photo_rule(
 ///
 /// The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
 /// frozen and posted like any other notice. Only the preparatory group may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/doors/notice",
-    responses((status = 201, description = "Drafted", body = DeliveryNotice))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/doors/notice")]
+#[responds(201, "Drafted", DeliveryNotice)]
 fn draft_delivery_notice(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {

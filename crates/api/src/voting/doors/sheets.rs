@@ -14,8 +14,7 @@ use yepiao_server::render::print::frame::Frame;
 use crate::voting::doors::homes::HomesQuery;
 
 /// Filters households by building and stairwell.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct StairQuery {
     /// Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
     building: Option<String>,
@@ -30,8 +29,7 @@ impl StairQuery {
 }
 
 /// Filters homes by state.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct StateQuery {
     #[param(inline)]
     state: Option<HomeState>,
@@ -56,11 +54,8 @@ pub(super) fn routes(router: &mut Router) {
 /// Get the list of homes for printing (上门名单).
 ///
 /// It bears the caller's name, and is recorded in the audit log. Canvassers cannot print it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/doors/lists")]
+#[responds(200, "HTML", "text/html")]
 async fn print_lists(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -96,11 +91,8 @@ async fn print_lists(
 ///
 /// It contains the recipients' names and signatures, so the access is recorded in the audit log.
 /// The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/doors/register",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/doors/register")]
+#[responds(200, "HTML", "text/html")]
 async fn print_register(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -18,8 +18,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Changes to one stairwell's ticks. Voters who are not named keep their state.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTicks {
     building: String,
     stair: String,
@@ -32,7 +31,7 @@ struct NewTicks {
 }
 
 /// The ticked voters for whom no envelope has been recorded.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct UnmatchedTicks {
     /// The list is complete at the stage `boxes_emptied`.
     stage: TickStage,
@@ -44,11 +43,8 @@ struct UnmatchedTicks {
 ///
 /// Ticks can be entered from the start of voting until somebody states how many envelopes a box
 /// held. Those entered during voting cannot be removed once it has ended.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/ticks",
-    responses((status = 204, description = "Entered"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/ticks")]
+#[responds(204, "Entered")]
 fn enter_ticks(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTicks>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
@@ -64,11 +60,8 @@ fn enter_ticks(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTicks>
 /// Get the printable list on which whoever minds a ballot box ticks flats (票箱打勾名单).
 ///
 /// It is always blank, and has no names. Canvassers get only their assigned buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/ticks/sheet",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/ticks/sheet")]
+#[responds(200, "HTML", "text/html")]
 fn print_tick_list(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
@@ -82,11 +75,8 @@ fn print_tick_list(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 /// List the ticked flats for which no envelope has been recorded.
 ///
 /// The result discloses their number. Only tellers and the chair may see the list.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/ticks/unmatched",
-    responses((status = 200, description = "The flats", body = UnmatchedTicks))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/ticks/unmatched")]
+#[responds(200, "The flats", UnmatchedTicks)]
 fn list_unmatched_ticks(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

@@ -19,8 +19,7 @@ use yepiao_store::owners::claim::RejectionReason;
 const MAX_OTHER_FLATS: usize = 5;
 
 /// A voter's home, with its state, slip and visits.
-#[derive(Serialize, ToSchema)]
-#[schema(as = VoterHome)]
+#[response(as = VoterHome)]
 pub(super) struct HomeView {
     /// The voter's number on the roll.
     number: i64,
@@ -33,71 +32,48 @@ pub(super) struct HomeView {
     /// Whether an unknown owner or an heir has to register before voting. If so, `name` is a
     /// placeholder.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     is_owner_unknown: bool,
     /// Up to five of the voter's other flats, which share this ballot.
     other_flats: Vec<Address>,
     state: HomeState,
     /// Missing if there is nothing to do.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     action: Option<NextAction>,
     marks: Vec<Mark>,
     /// `wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     wish: Option<Outcome>,
     /// Whether its tick cannot be removed, because voting has ended since it was entered.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     is_tick_locked: bool,
     /// Missing once the home has taken part.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     registration: Option<HomeRegistration>,
     /// The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
     delivery: SlipState,
     /// When the valid slip was handed over.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     delivered_at: Option<Rfc3339>,
     /// The id of the voter's printed slip that is currently valid.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     slip: Option<String>,
     /// The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     serial: Option<String>,
     /// The name of the person who delivered the slip.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     deliverer: Option<String>,
     /// The visits, oldest first, without withdrawn ones.
     visits: Vec<Visit>,
     /// The owner's outstanding online requests. Voting does not close a request.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     requests: Vec<DoorRequest>,
 }
 
 /// The registration that says most about a home.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HomeRegistration {
     /// The claim's reference number. Missing for a check that was made without a registration.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     number: Option<String>,
     /// When it was decided or, until then, sent.
     since: Rfc3339,
     /// Whether the owner cannot get her slip, and so needs two live approvals.
     no_slip: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     rejection: Option<RejectionReason>,
     /// Why its approval does not open this poll's ballot.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     hindrance: Option<BilingualText>,
 }
 
@@ -114,7 +90,7 @@ impl From<Registration> for HomeRegistration {
 }
 
 /// A request for a new slip or a paper ballot.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DoorRequest {
     id: String,
     wants: RequestKind,
@@ -150,7 +126,7 @@ impl From<doors::DoorRequest> for DoorRequest {
 }
 
 /// A visit to a household.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Visit {
     id: String,
     outcome: Outcome,
@@ -159,8 +135,6 @@ struct Visit {
     by: String,
     /// The name of the person who made the visit.
     visitor: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     come_back_at: Option<Rfc3339>,
     has_photo: bool,
     /// Whether this visit contradicts the recorded delivery, because it reports a second handover
@@ -169,7 +143,6 @@ struct Visit {
     /// Present and true if the voter asked for a paper ballot during this visit and has since
     /// received one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     got_paper: bool,
 }
 
@@ -228,8 +201,7 @@ impl From<Home> for HomeView {
 }
 
 /// One of a voter's flats.
-#[derive(Serialize, ToSchema)]
-#[schema(as = VoterFlat)]
+#[response(as = VoterFlat)]
 pub(super) struct FlatView {
     /// The voter's number on the roll.
     number: i64,

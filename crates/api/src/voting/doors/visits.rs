@@ -17,11 +17,10 @@ use yepiao_store::voting::visit::Outcome;
 use crate::voting::doors::views::HomeView;
 
 /// A visit to be recorded.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewVisit {
     /// A random id that the client generates.
-    #[schema(value_type = String, pattern = "^[0-9a-f]{32}$")]
+    #[schema(pattern = "^[0-9a-f]{32}$")]
     id: VisitId,
     /// The voter's number on the roll.
     number: i64,
@@ -45,8 +44,7 @@ struct NewVisit {
 }
 
 /// The person who received a slip.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct SlipRecipient {
     #[schema(max_length = 40, nullable = false)]
     name: Option<String>,
@@ -88,13 +86,11 @@ impl NewVisit {
 }
 
 /// Path parameters of a visit.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct VisitPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The visit's id.
-    #[param(value_type = String)]
     visit: VisitId,
 }
 
@@ -112,11 +108,8 @@ pub(super) fn routes(router: &mut Router) {
 /// second delivery is stored as a conflict. The person who delivered the slip is no longer allowed
 /// to confirm this voter's identity. Tellers and the preparatory group may record visits, and so
 /// may canvassers for their own buildings.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/visits",
-    responses((status = 200, description = "The updated home", body = HomeView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/visits")]
+#[responds(200, "The updated home", HomeView)]
 async fn record_visit(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -150,11 +143,8 @@ async fn record_visit(
 /// This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
 /// same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
 /// made the visit and the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
-    responses((status = 200, description = "The updated home", body = HomeView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back")]
+#[responds(200, "The updated home", HomeView)]
 fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
@@ -168,16 +158,8 @@ fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer
 ///
 /// The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is
 /// recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo",
-    responses((
-        status = 200,
-        description = "The photo",
-        body = Vec<u8>,
-        content_type = "image/jpeg"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo")]
+#[responds(200, "The photo", "image/jpeg")]
 async fn show_visit_photo(call: StaffCall, path: PathParams<VisitPath>) -> Answer {
     let photo = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

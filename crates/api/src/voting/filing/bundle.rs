@@ -51,16 +51,8 @@ pub(super) fn routes(router: &mut Router) {
 /// The chair and supervisors may do this after the count. Members may only if the exact areas are
 /// public, because the bundle has those and `full-record.zip`. Downloads are logged, as it also has
 /// personal data.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
-    responses((
-        status = 200,
-        description = "A ZIP archive",
-        body = Vec<u8>,
-        content_type = "application/zip"
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/filing/bundle")]
+#[responds(200, "A ZIP archive", "application/zip")]
 async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

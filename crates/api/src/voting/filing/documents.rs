@@ -31,10 +31,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a folder.
-#[derive(Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct FolderPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
     /// signature list, or the `key` of a checklist item. For files that contain several of the
@@ -43,20 +42,18 @@ struct FolderPath {
 }
 
 /// Path parameters of a document.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct DocumentPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The folder's name.
     folder: String,
     /// The document's id.
-    #[param(value_type = String)]
     file: FileId,
 }
 
 /// A scan or photo.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollDocument {
     id: String,
     /// `image/jpeg` or `application/pdf`.
@@ -68,12 +65,10 @@ struct PollDocument {
     /// Present and true if a recount, an annulment or a draw has since changed what the document
     /// states. The checklist and the filing bundle leave it out.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     outdated: bool,
     /// Present and true if the document was added after the result was filed. Anybody with
     /// `may_add` can delete it, even though the folder's `may_remove` is false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     after_filing: bool,
 }
 
@@ -95,7 +90,7 @@ impl PollDocument {
 }
 
 /// A folder, and what the caller may do in it now.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollFolder {
     documents: Vec<PollDocument>,
     may_add: bool,
@@ -105,11 +100,8 @@ struct PollFolder {
 /// List the documents of a folder.
 ///
 /// The required role depends on the kind of documents in the folder.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
-    responses((status = 200, description = "Oldest first", body = PollFolder))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
+#[responds(200, "Oldest first", PollFolder)]
 fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -143,16 +135,9 @@ fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswe
 /// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
 /// role depends on the folder: only the staff who are responsible for that kind of document may add
 /// one.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The scan or photo"
-    ),
-    responses((status = 201, description = "Stored", body = PollDocument))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
+#[accepts("The scan or photo")]
+#[responds(201, "Stored", PollDocument)]
 async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_value(move |ctx, access| {
@@ -176,15 +161,8 @@ async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Pa
 /// Download a document.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
-    responses((
-        status = 200,
-        description = "The file",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
+#[responds(200, "The file", "image/jpeg", "application/pdf")]
 async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -204,11 +182,8 @@ async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> A
 /// Delete a document.
 ///
 /// Not possible once a vote, the count or the filing depends on the document.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
+#[responds(204, "Deleted")]
 fn remove_document(call: StaffCall, path: PathParams<DocumentPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;

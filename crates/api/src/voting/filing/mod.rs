@@ -44,18 +44,16 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a recorded contact with the filing office.
-#[derive(Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct OfficeContactPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The id of the recorded contact with the filing office.
-    #[param(value_type = String)]
     dealing: MemoId,
 }
 
 /// The progress of the filing.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Filing {
     /// The documents to upload. Each `key` is the name of a folder under `…/documents`.
     checklist: Vec<FilingItem>,
@@ -77,8 +75,7 @@ struct Filing {
 }
 
 /// A document or requirement of the filing office, in Chinese and English.
-#[derive(Serialize, ToSchema)]
-#[schema(as = FilingLine)]
+#[response(as = FilingLine)]
 struct FilingItem {
     key: String,
     zh: String,
@@ -87,13 +84,10 @@ struct FilingItem {
     /// The number of uploaded files that are not outdated. Always 0 outside the checklist.
     files: usize,
     /// The number of files that describe an earlier result. Missing if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     outdated_files: Option<usize>,
     /// The folders that hold the document: first its own, then any joint ones. Missing outside the
     /// checklist.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     folders: Vec<String>,
 }
 
@@ -116,9 +110,7 @@ struct Minutes {
 }
 
 /// A contact with the filing office, to be recorded.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewDealing)]
+#[request(as = NewDealing)]
 struct NewOfficeContact {
     /// What happened: `asked` (the office wants another document, which is added to the checklist),
     /// `handed_in`, `returned` (the office sent the filing back for correction), `accepted` or
@@ -137,8 +129,7 @@ struct NewOfficeContact {
 }
 
 /// A recorded contact with the filing office.
-#[derive(Serialize, ToSchema)]
-#[schema(as = DealingShown)]
+#[response(as = DealingShown)]
 struct OfficeContactView {
     id: String,
     event: OfficeEvent,
@@ -154,11 +145,9 @@ struct OfficeContactView {
     /// Present and true if the result was corrected after this submission or acceptance, so that
     /// the filing has to be submitted again.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     outdated: bool,
     /// Present and true if this was recorded after the result was filed, so it can be deleted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     after_filing: bool,
 }
 
@@ -191,11 +180,8 @@ impl OfficeContactView {
 /// Get the progress of the filing.
 ///
 /// Only the preparatory group and supervisors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/filing",
-    responses((status = 200, description = "The filing", body = Filing))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/filing")]
+#[responds(200, "The filing", Filing)]
 fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -268,14 +254,9 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
 /// preparatory group may save.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
-    params(
-        ("If-Match" = String, Header, description = "The filing's `minutes_version`, in quotes")
-    ),
-    responses((status = 204, description = "Stored"))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/filing/minutes")]
+#[header("If-Match", "The filing's `minutes_version`, in quotes")]
+#[responds(204, "Stored")]
 fn write_minutes(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -301,11 +282,8 @@ fn write_minutes(
 ///
 /// This does not change the poll's state; use `…/file` for that. Only the preparatory group may
 /// call this route.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/filing/dealings")]
+#[responds(204, "Recorded")]
 fn record_dealing(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -332,11 +310,8 @@ fn record_dealing(
 ///
 /// Its uploaded files are also deleted. Only the preparatory group may do this. Once the result is
 /// filed, only contacts marked `after_filing` can be deleted.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}")]
+#[responds(204, "Deleted")]
 fn remove_dealing(call: StaffCall, path: PathParams<OfficeContactPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;

@@ -69,7 +69,7 @@ impl ListRow for Check {
 }
 
 /// An identity check and the owner who was checked.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CheckedOwner {
     unit: Address,
     /// The owner's masked name.
@@ -88,18 +88,17 @@ impl From<Check> for CheckedOwner {
 }
 
 /// The checks to revoke.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct CheckRevocation {
     /// The id of a check.
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     check: IdentityCheckId,
     /// Also revokes every other check by the same witness.
     all_by_witness: Option<bool>,
 }
 
 /// The result of a revocation.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RevokedChecks {
     /// The number of checks that were revoked.
     count: usize,
@@ -108,15 +107,8 @@ struct RevokedChecks {
 /// List the community's identity checks.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/identity-checks",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(ListPage<CheckedOwner>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/identity-checks")]
+#[responds(200, "A page, newest first", inline(ListPage<CheckedOwner>))]
 fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> PendingAnswer {
     send_list(call, query.into_inner(), CheckedOwner::from, move |ctx, access, list| {
         let total = identity_check::count_between(
@@ -140,11 +132,8 @@ fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> Pending
 /// Only the chair and supervisors may do this.
 /// The owners are signed out and their voting sessions end. Ballots
 /// that have been cast stay counted unless you void them.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/identity-checks/revoke",
-    responses((status = 200, description = "Revoked", body = RevokedChecks))
-)]
+#[route(POST, "/api/v1/communities/{community}/identity-checks/revoke")]
+#[responds(200, "Revoked", RevokedChecks)]
 fn revoke_checks(call: StaffCall, body: Body<CheckRevocation>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let CheckRevocation { check, all_by_witness } = body.read()?;

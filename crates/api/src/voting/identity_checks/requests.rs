@@ -20,7 +20,8 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// How owners can register and be checked.
-#[derive(Default, Serialize, ToSchema)]
+#[response]
+#[derive(Default)]
 struct CheckOffer {
     /// False if the community has no roll, or has neither a running poll nor anybody who can check
     /// owners.
@@ -31,12 +32,8 @@ struct CheckOffer {
     witnesses: Vec<String>,
     /// The names of up to four members, who can check an owner only once she has registered.
     reviewers: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     contact: Option<PollContact>,
     /// The id of the running poll that is closest to voting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     poll: Option<String>,
     /// Whether owners can register with a photo now. Photos close 24 hours before voting ends.
     takes_photos: bool,
@@ -47,8 +44,7 @@ struct CheckOffer {
 }
 
 /// The owner who wants to be checked. Send either `key`, or `unit` and `name`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewCheckRequest {
     /// The key of the registration that the check is to approve.
     #[schema(value_type = Option<String>, max_length = 300)]
@@ -60,7 +56,7 @@ struct NewCheckRequest {
 }
 
 /// A request that is waiting for a witness.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CheckRequest {
     /// Twelve digits to show to the witness, as text or as a QR code.
     serial: String,
@@ -71,33 +67,26 @@ struct CheckRequest {
 }
 
 /// The secret that was returned with a request.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct CheckRequestSecret {
     #[schema(value_type = String, max_length = 200)]
     secret: Zeroizing<String>,
 }
 
 /// Whether a witness has confirmed the owner.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CheckProgress {
     /// The owner's `id` in `GET …/owner/resume`. Missing while the request is waiting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     owner: Option<String>,
     /// A pass that counts as fresh for an hour after the check, like one obtained with an SMS code.
     /// Send it in the header `Yepiao-Secret`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false)]
+    #[schema(value_type = Option<String>)]
     pass: Option<Zeroizing<String>>,
 }
 
 /// Find out how owners can register, and who can check them.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/check-offer",
-    responses((status = 200, description = "The witnesses and their contact", body = CheckOffer))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/check-offer")]
+#[responds(200, "The witnesses and their contact", CheckOffer)]
 fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let general = CheckOffer {
@@ -127,11 +116,8 @@ fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 ///
 /// The request is valid for ten minutes. The response does not reveal whether the flat or the name
 /// is on the roll.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/check-requests",
-    responses((status = 201, description = "The request", body = CheckRequest))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/check-requests")]
+#[responds(201, "The request", CheckRequest)]
 async fn request_check(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -164,11 +150,8 @@ async fn request_check(
 ///
 /// Repeat this every few seconds. Once the witness has confirmed, the response sets the cookie
 /// `yepiao_owner`. A request that expired or was declined fails with `check_request_ended`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/communities/{community}/owner/check-requests/collect",
-    responses((status = 200, description = "Waiting or confirmed", body = CheckProgress))
-)]
+#[route(POST, "/api/v1/public/communities/{community}/owner/check-requests/collect")]
+#[responds(200, "Waiting or confirmed", CheckProgress)]
 fn collect_check(
     call: Call,
     path: PathParams<CommunityPath>,

@@ -19,8 +19,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Identifies an owner's request to be checked.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct CheckSerial {
     /// The twelve digits on the owner's screen.
     #[schema(max_length = 64, example = "5820 4719 3366")]
@@ -31,17 +30,13 @@ struct CheckSerial {
 }
 
 /// The flat and full name, as written on the newest roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnerToCheck {
     unit: Address,
     name: String,
     /// The id of the registration that these digits belong to. Missing for a sign-in to My Home.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     claim: Option<String>,
     /// Why the owner cannot vote in a running poll yet, even after this check.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     owner_note: Option<BilingualText>,
 }
 
@@ -89,11 +84,8 @@ fn run_step(
 /// Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
 /// that poll's tellers and canvassers may. The chair, members and supervisors may always check an
 /// owner who has registered. The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/check-requests/look",
-    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
-)]
+#[route(POST, "/api/v1/communities/{community}/check-requests/look")]
+#[responds(200, "The owner on the roll", OwnerToCheck)]
 fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
     run_step(call, body, |_| Step::LookUp)
 }
@@ -103,21 +95,15 @@ fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
 /// Compare the owner's identity document with the roll first. For the next 180 days, the owner can
 /// use the same browser to sign in and to vote with their slip. This signs out their other phones.
 /// If a colleague confirms the same registration too, the owner needs no slip.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/check-requests/confirm",
-    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
-)]
+#[route(POST, "/api/v1/communities/{community}/check-requests/confirm")]
+#[responds(200, "The owner on the roll", OwnerToCheck)]
 fn confirm_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
     run_step(call, body, Step::Confirm)
 }
 
 /// Decline a request because the person is not the owner.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/check-requests/decline",
-    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
-)]
+#[route(POST, "/api/v1/communities/{community}/check-requests/decline")]
+#[responds(200, "The owner on the roll", OwnerToCheck)]
 fn decline_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
     run_step(call, body, |_| Step::Decline)
 }

@@ -24,8 +24,7 @@ pub(super) enum DoubtKind {
 enum_schemas!(DoubtKind as "OrderDoubtKind");
 
 /// A candidate in the proposed list.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ToBePublished)]
+#[response(as = ToBePublished)]
 struct ProposedCandidate {
     /// The nomination's number.
     number: String,
@@ -34,7 +33,6 @@ struct ProposedCandidate {
     /// The nomination numbers of the candidates whom a manual `order` may list either before or
     /// after this one. Missing if the strokes decide every comparison.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     can_swap_with: Vec<String>,
 }
 
@@ -47,24 +45,21 @@ impl From<ListedCandidate> for ProposedCandidate {
 
 /// The candidates at one position in the stroke-count order. There are several if stroke count
 /// cannot decide their order.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StrokeGroup {
     /// The candidates in the proposed order. Names whose stroke count is unknown come last.
     members: Vec<ProposedCandidate>,
     /// Why the order of these candidates is undecided.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     doubt: Option<DoubtKind>,
     /// The Chinese character that makes the order of these names uncertain.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     character: Option<char>,
 }
 
 /// A random draw that decides the order. To verify it, run
 /// `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
 /// exactly as given here, and sort the hashes in ascending order.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct Lot {
     /// The number of the draw, starting at 0.
     number: i64,
@@ -75,15 +70,9 @@ pub(super) struct Lot {
     /// The earliest time at which the seed can be known.
     seed_from: Rfc3339,
     announced_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seed: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seeded_at: Option<Rfc3339>,
     /// The entrants in the drawn order; missing until the seed is entered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     order: Option<Vec<String>>,
 }
 
@@ -105,7 +94,7 @@ impl From<CandidateDraw> for Lot {
 }
 
 /// An accepted nomination that conflicts with the latest roll or the committee.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DoubtedCandidate {
     /// The nomination's id.
     nomination: String,
@@ -126,7 +115,7 @@ impl From<nominations::DoubtedCandidate> for DoubtedCandidate {
 }
 
 /// The list of candidates as it would be published now.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CandidateProposal {
     /// The accepted candidates, sorted by the stroke count of their names. Names without Chinese
     /// characters come last, in alphabetical order.
@@ -145,8 +134,7 @@ struct CandidateProposal {
 }
 
 /// Options for publishing the list of candidates.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct CandidatePublication {
     /// How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by
     /// the latest `draw`.
@@ -169,19 +157,16 @@ enum OrderRule {
 }
 
 /// Path parameters of a published candidate.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct CandidatePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The candidate's position in the published order, starting at 0.
     candidate: usize,
 }
 
 /// A request to remove a candidate from the election.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = CandidateStrike)]
+#[request(as = CandidateStrike)]
 struct CandidateDisqualification {
     /// The candidate's name as on the ballot. It is required so that the wrong person is not
     /// removed by mistake.
@@ -219,12 +204,9 @@ fn split_doubt(doubt: Doubt) -> (DoubtKind, Option<char>) {
 ///
 /// The list is sorted by the names' stroke count and includes warnings. Only the preparatory group
 /// and supervisors may get it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/candidates",
-    operation_id = "propose",
-    responses((status = 200, description = "The list", body = CandidateProposal))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/candidates")]
+#[operation_id = "propose"]
+#[responds(200, "The list", CandidateProposal)]
 fn propose_candidates(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let proposal = order::preview_candidate_list(ctx, access, &path.poll)?;
@@ -255,12 +237,9 @@ fn propose_candidates(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 ///
 /// Only the chair may do this, and only before anybody can know the seed. The announcement is
 /// public at once and never changes. Another draw is possible only if there are new candidates.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
-    operation_id = "announce",
-    responses((status = 201, description = "Announced", body = Lot))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/lots")]
+#[operation_id = "announce"]
+#[responds(201, "Announced", Lot)]
 fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -274,11 +253,8 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 ///
 /// The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair
 /// may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed",
-    responses((status = 200, description = "Drawn", body = Lot))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed")]
+#[responds(200, "Drawn", Lot)]
 fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -291,17 +267,10 @@ fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) 
 ///
 /// If this replaces an earlier list, the full publication period starts again. Only the chair may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/publish-candidates",
-    operation_id = "publish",
-    params((
-        "If-Match" = String,
-        Header,
-        description = "The last poll version you read, in quotation marks"
-    )),
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-candidates")]
+#[operation_id = "publish"]
+#[header("If-Match", "The last poll version you read, in quotation marks")]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn publish_candidates(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -335,12 +304,9 @@ fn publish_candidates(
 /// the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
 /// removal is public at once and cannot be undone. Only the chair may do this, and only until
 /// voting ends. Before the announcement, use `…/nominations/{nomination}/remove`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",
-    operation_id = "strike",
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike")]
+#[operation_id = "strike"]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn strike_candidate(
     call: StaffCall,
     path: PathParams<CandidatePath>,

@@ -43,8 +43,7 @@ impl From<NominationOrigin> for Origin {
 }
 
 /// A nomination that was submitted on paper.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewNomination {
     origin: NominationOrigin,
     unit: Unit,
@@ -64,9 +63,7 @@ struct NewNomination {
 }
 
 /// A check of the nominee's identity document.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = DocumentSeen)]
+#[request(as = DocumentSeen)]
 struct IdentityCheck {
     /// The form that the nominee signed. It is used if the nominee has not yet accepted a
     /// recommendation.
@@ -86,16 +83,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
 /// nominee the returned secret.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations",
-    operation_id = "record",
-    responses((
-        status = 201,
-        description = "Number and secret for the nominee",
-        body = CreatedNomination
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations")]
+#[operation_id = "record"]
+#[responds(201, "Number and secret for the nominee", CreatedNomination)]
 fn record_nomination(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -122,20 +112,10 @@ fn record_nomination(
 ///
 /// If the nominee was not verified by an SMS code, two staff members have to record this check.
 /// They can do so before reviews begin. The first check turns an unchecked form into a nomination.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
-    operation_id = "identify",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The nomination",
-        body = super::Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify")]
+#[operation_id = "identify"]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The nomination", super::Nomination, headers("ETag"))]
 fn record_identity(
     call: StaffCall,
     path: PathParams<NominationPath>,
@@ -161,24 +141,10 @@ fn record_identity(
 /// Upload the photo for a nomination that was submitted on paper.
 ///
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The photo"
-    ),
-    responses((
-        status = 200,
-        description = "Changed",
-        body = super::Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[accepts("The photo")]
+#[responds(200, "Changed", super::Nomination, headers("ETag"))]
 async fn record_photo(
     call: StaffCall,
     path: PathParams<NominationPath>,
@@ -218,19 +184,9 @@ async fn record_photo(
 ///
 /// This is not possible if the nominee was verified by an SMS code. If they submitted the form
 /// online without a code, the withdrawal takes effect when a second staff member records it.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The nomination",
-        body = super::Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The nomination", super::Nomination, headers("ETag"))]
 fn record_withdrawal(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {

@@ -6,6 +6,7 @@ use utoipa::{PartialSchema, ToSchema};
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
 use yepiao_flows::voting::convening::nominations::FormInput;
+use yepiao_server::prelude::{request, response};
 use yepiao_server::views::rolls::Address;
 
 /// Year and month of birth.
@@ -40,8 +41,8 @@ pub(super) struct StatementAnswers {
 /// The nomination form, without name and unit. If `publishable` is set, the following is published
 /// after the review: name, photo, building, age band, political status, occupation, résumé and
 /// plans.
-#[derive(Clone, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
+#[derive(Clone)]
 pub(super) struct DraftNominationForm {
     /// `male` or `female`.
     sex: Sex,
@@ -151,19 +152,13 @@ impl From<DraftNominationForm> for FormInput {
 }
 
 /// The nomination form as submitted.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct SubmittedForm {
     name: String,
     sex: Sex,
     birth: BirthMonth,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     political_status: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     education: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     occupation: Option<String>,
     /// The unit's address, formatted for display.
     unit: String,
@@ -172,8 +167,6 @@ pub(super) struct SubmittedForm {
     resume: String,
     plans: String,
     /// SHA-256 of the photo.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     photo: Option<String>,
     statements: StatementAnswers,
     pledged: bool,

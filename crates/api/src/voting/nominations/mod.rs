@@ -26,18 +26,16 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Path parameters of a nomination.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct NominationPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The nomination's id.
-    #[param(value_type = String)]
     nomination: NominationId,
 }
 
 /// A nomination. It has no personal data unless the list is requested with names.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Nomination {
     id: String,
     /// The reference number that was given to the nominee.
@@ -49,14 +47,11 @@ struct Nomination {
     version: i64,
     /// The nominee's name. Present only in lists requested with `names=true`, and only until the
     /// data is erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, nullable = false)]
+    #[schema(value_type = Option<String>)]
     name: Option<Zeroizing<String>>,
     /// Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
     /// nominee or recommended them. Present only in responses to `GET`, and only until the data is
     /// erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     own_review: Option<nominations::OwnReview>,
 }
 
@@ -76,8 +71,7 @@ impl From<Row> for Nomination {
 }
 
 /// Number and secret of a new nomination. They cannot be shown again.
-#[derive(Serialize, ToSchema)]
-#[schema(as = NominationMade)]
+#[response(as = NominationMade)]
 struct CreatedNomination {
     /// The nomination's id.
     id: String,

@@ -20,16 +20,14 @@ use crate::voting::nominations::form::{NominationForm, SubmittedForm, rejection_
 use crate::voting::nominations::unchecked::NewUncheckedForm;
 
 /// Path parameter with a nomination's number.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct NumberPath {
     /// The nomination's number.
     number: String,
 }
 
 /// Name and unit of somebody who wants to nominate themselves.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NominationCodeRequest)]
+#[request(as = NominationCodeRequest)]
 struct CodeRequest {
     unit: Unit,
     /// The name as written on the roll.
@@ -39,14 +37,12 @@ struct CodeRequest {
 
 /// The response to a request for a code. It does not reveal whether the roll has a phone number for
 /// this person.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CodeSent {
     /// Identifies this request. Send it back together with the code.
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
     expires_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     sms_unavailable: Option<SmsUnavailable>,
 }
 
@@ -57,8 +53,7 @@ impl CodeSent {
 }
 
 /// A self-nomination (自荐).
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct SelfNomination {
     unit: Unit,
     /// The name as written on the roll.
@@ -74,8 +69,7 @@ struct SelfNomination {
 }
 
 /// A nominee's acceptance of a recommendation.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Consent {
     /// The `challenge` returned when the code was requested.
     #[schema(value_type = String, max_length = 100)]
@@ -87,31 +81,23 @@ struct Consent {
 }
 
 /// A nomination as shown to the nominee.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnNomination {
     number: String,
     /// The poll's id.
     poll: String,
     standing: NominationStatus,
     /// The submitted form. Missing after the personal data has been erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     form: Option<SubmittedForm>,
     /// Reasons for a rejection.
     reasons: Vec<Reason>,
     /// Why the chair removed the nominee. Missing unless they were removed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     removal: Option<nominations::RemovalCause>,
     /// The reviewer's reason for dismissing the form. Missing unless it was dismissed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     dismissal: Option<String>,
     /// Whether this is an online form whose sender has not yet shown ID to a reviewer.
     is_unchecked_form: bool,
     /// The phone number that the sender gave. Missing unless the form is unchecked.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone: Option<String>,
     /// The number of staff members who still have to check the nominee's ID in person.
     id_checks_needed: usize,
@@ -174,12 +160,9 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
 ///
 /// The code is sent to the person's phone number on the roll. The response does not reveal whether
 /// there is such a number.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/nominations/code",
-    operation_id = "ask",
-    responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/nominations/code")]
+#[operation_id = "ask"]
+#[responds(202, "The challenge and its time limits", CodeSent)]
 async fn request_code(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -200,12 +183,9 @@ async fn request_code(
 ///
 /// Only owners on the roll may do this. An incomplete form is refused before the SMS code is
 /// checked.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/nominations",
-    operation_id = "nominate",
-    responses((status = 201, description = "Number and secret", body = CreatedNomination))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/nominations")]
+#[operation_id = "nominate"]
+#[responds(201, "Number and secret", CreatedNomination)]
 async fn nominate_oneself(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -233,17 +213,9 @@ async fn nominate_oneself(
 ///
 /// If the owner has already been recommended, this counts as their consent. The token must have
 /// been obtained with a code sent to the owner's own phone.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/nominations/own",
-    params(("Yepiao-Secret" = String, Header, description = "The owner token")),
-    responses((
-        status = 201,
-        description = "The nomination",
-        body = OwnNomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/nominations/own")]
+#[header("Yepiao-Secret", "The owner token")]
+#[responds(201, "The nomination", OwnNomination, headers("ETag"))]
 async fn submit_own_nomination(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -260,21 +232,9 @@ async fn submit_own_nomination(
 }
 
 /// Get your latest nomination in a poll, using an owner token.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/nominations/own",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The owner token, which may come from a remembered sign-in"
-    )),
-    responses((
-        status = 200,
-        description = "The nomination",
-        body = OwnNomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/nominations/own")]
+#[header("Yepiao-Secret", "The owner token, which may come from a remembered sign-in")]
+#[responds(200, "The nomination", OwnNomination, headers("ETag"))]
 async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -286,22 +246,10 @@ async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> An
 }
 
 /// Get the state of a nomination, as the nominee.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/nominations/{number}",
-    operation_id = "show",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The nomination's secret, or the nominee's owner token"
-    )),
-    responses((
-        status = 200,
-        description = "The nomination",
-        body = OwnNomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/nominations/{number}")]
+#[operation_id = "show"]
+#[header("Yepiao-Secret", "The nomination's secret, or the nominee's owner token")]
+#[responds(200, "The nomination", OwnNomination, headers("ETag"))]
 async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -316,25 +264,11 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
 ///
 /// This is possible until the meeting is announced. The review then starts again. If the nomination
 /// was already published, it has to be published again for a full publication period.
-#[utoipa::path(
-    put,
-    path = "/api/v1/public/nominations/{number}",
-    operation_id = "amend",
-    params(
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The nomination's secret, or the nominee's owner token"
-        ),
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "Changed",
-        body = OwnNomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/public/nominations/{number}")]
+#[operation_id = "amend"]
+#[header("Yepiao-Secret", "The nomination's secret, or the nominee's owner token")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "Changed", OwnNomination, headers("ETag"))]
 async fn update_nomination(
     call: Call,
     path: PathParams<NumberPath>,
@@ -358,20 +292,10 @@ async fn update_nomination(
 ///
 /// This replaces the whole form, which keeps its number, secret and photo. A dismissed form waits
 /// for review again. It is possible while nominations are open, until the sender's first ID check.
-#[utoipa::path(
-    put,
-    path = "/api/v1/public/nominations/{number}/form",
-    params(
-        ("Yepiao-Secret" = String, Header, description = "The form's secret"),
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "Changed",
-        body = OwnNomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/public/nominations/{number}/form")]
+#[header("Yepiao-Secret", "The form's secret")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "Changed", OwnNomination, headers("ETag"))]
 async fn correct_form(
     call: Call,
     path: PathParams<NumberPath>,
@@ -396,27 +320,11 @@ async fn correct_form(
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
 /// Like any change to the form, a new photo restarts the review, and a published list must then be
 /// published again.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/nominations/{number}/photo",
-    operation_id = "photo",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The nomination's secret, or the nominee's owner token"
-    )),
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The photo"
-    ),
-    responses((
-        status = 200,
-        description = "Changed",
-        body = OwnNomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/public/nominations/{number}/photo")]
+#[operation_id = "photo"]
+#[header("Yepiao-Secret", "The nomination's secret, or the nominee's owner token")]
+#[accepts("The photo")]
+#[responds(200, "Changed", OwnNomination, headers("ETag"))]
 async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload) -> Answer {
     let number = path.number.clone();
     let secret = call.secret();
@@ -437,17 +345,10 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
 ///
 /// If it was never published, its personal data are erased at once. After the announcement the name
 /// stays on the ballot.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/nominations/{number}/withdraw",
-    operation_id = "withdraw",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The nomination's secret, or the nominee's owner token"
-    )),
-    responses((status = 204, description = "Withdrawn"))
-)]
+#[route(POST, "/api/v1/public/nominations/{number}/withdraw")]
+#[operation_id = "withdraw"]
+#[header("Yepiao-Secret", "The nomination's secret, or the nominee's owner token")]
+#[responds(204, "Withdrawn")]
 async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -459,17 +360,10 @@ async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer
 /// Request the code that is needed to accept a recommendation.
 ///
 /// The code is sent to the phone number that the roll lists for the nominee.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/nominations/{number}/consent/code",
-    operation_id = "ask_consent",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The secret that came with the recommendation"
-    )),
-    responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
-)]
+#[route(POST, "/api/v1/public/nominations/{number}/consent/code")]
+#[operation_id = "ask_consent"]
+#[header("Yepiao-Secret", "The secret that came with the recommendation")]
+#[responds(202, "The challenge and its time limits", CodeSent)]
 async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Nomination).await?;
@@ -485,17 +379,10 @@ async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answe
 /// Accept a recommendation and complete the form.
 ///
 /// Returns a new secret that the recommenders do not know. The old secret stops working.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/nominations/{number}/consent",
-    operation_id = "agree",
-    params((
-        "Yepiao-Secret" = String,
-        Header,
-        description = "The secret that came with the recommendation"
-    )),
-    responses((status = 200, description = "Number and secret", body = CreatedNomination))
-)]
+#[route(POST, "/api/v1/public/nominations/{number}/consent")]
+#[operation_id = "agree"]
+#[header("Yepiao-Secret", "The secret that came with the recommendation")]
+#[responds(200, "Number and secret", CreatedNomination)]
 async fn give_consent(call: Call, path: PathParams<NumberPath>, body: Body<Consent>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();

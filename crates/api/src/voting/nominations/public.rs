@@ -11,25 +11,22 @@ use yepiao_store::voting::nomination::NominationStatus;
 use crate::voting::nominations::candidates::Lot;
 
 /// Path parameters of a published photo.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PublicPhotoPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// SHA-256 of the photo, as in the list of candidates.
     photo: String,
 }
 
 /// A published candidate who is no longer standing.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DroppedCandidate {
     /// The candidate's position in the published order, starting at 0.
     candidate: usize,
     /// Either `withdrawn` or `rejected`.
     standing: NominationStatus,
     /// Why the chair removed the nominee. Missing unless they were removed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     removal: Option<nominations::RemovalCause>,
 }
 
@@ -40,7 +37,7 @@ impl From<nominations::DroppedCandidate> for DroppedCandidate {
 }
 
 /// The published list of candidates.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct CandidateList {
     published_at: Rfc3339,
     /// SHA-256 of the candidates' canonical JSON. The announced package contains the same
@@ -59,21 +56,17 @@ struct CandidateList {
     /// The rule for the order: `strokes` (姓氏笔画) or `draw`.
     rule: OrderRule,
     /// The number of the random draw.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lot: Option<i64>,
     /// Groups of names whose order could not be decided by `rule`.
     undecided: Vec<Vec<String>>,
     /// The reason for the manually chosen order of the names in `undecided`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<String>,
     /// Warnings to check before anything is printed.
     warnings: Vec<WarningView>,
 }
 
 /// The random draws for the order of candidates.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Lots {
     /// The random draws, oldest first.
     items: Vec<Lot>,
@@ -88,17 +81,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the published candidates and the rule for their order.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/candidates",
-    operation_id = "published",
-    responses((
-        status = 200,
-        description = "The list",
-        body = CandidateList,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/candidates")]
+#[operation_id = "published"]
+#[responds(200, "The list", CandidateList, headers("ETag"))]
 fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = nominations::list(ctx, &path.poll)?;
@@ -122,12 +107,9 @@ fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswe
 /// List the random draws for the order of candidates.
 ///
 /// Each draw was announced before its seed could be known, and anybody can verify it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/candidates/lots",
-    operation_id = "lots",
-    responses((status = 200, description = "The draws", body = Lots, headers(("ETag" = String))))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/candidates/lots")]
+#[operation_id = "lots"]
+#[responds(200, "The draws", Lots, headers("ETag"))]
 fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let items = order::public_draws(ctx, &path.poll)?.into_iter().map(Lot::from).collect();
@@ -136,17 +118,9 @@ fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 }
 
 /// Download a published candidate's photo.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
-    operation_id = "published_photo",
-    responses((
-        status = 200,
-        description = "The photo",
-        body = Vec<u8>,
-        content_type = "image/jpeg"
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/candidates/photos/{photo}")]
+#[operation_id = "published_photo"]
+#[responds(200, "The photo", "image/jpeg")]
 async fn download_photo(call: Call, path: PathParams<PublicPhotoPath>) -> Answer {
     let bytes = call
         .query_anonymous_value(move |ctx| {

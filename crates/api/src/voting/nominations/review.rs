@@ -19,22 +19,18 @@ use crate::voting::nominations::form::SubmittedForm;
 use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
 
 /// Path parameters of a nomination's photo.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PhotoPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The nomination's id.
-    #[param(value_type = String)]
     nomination: NominationId,
     /// The photo's id.
-    #[param(value_type = String)]
     photo: FileId,
 }
 
 /// A new review.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewReview {
     /// `accept` or `reject`.
     verdict: NewVerdict,
@@ -65,16 +61,13 @@ enum NewVerdict {
 }
 
 /// A review.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ReviewMade)]
+#[response(as = ReviewMade)]
 struct ReviewView {
     /// The reviewer's account.
     by: String,
     at: Rfc3339,
     /// While the nomination is undecided, the chair and members see this only once they have given
     /// their own review. Until then, `reasons` and `note` are empty too.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     accepts: Option<bool>,
     /// Reasons for a rejection.
     reasons: Vec<Reason>,
@@ -107,7 +100,7 @@ impl ReviewView {
 }
 
 /// A stored photo.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StoredPhoto {
     id: String,
     /// SHA-256 of the photo.
@@ -115,7 +108,7 @@ struct StoredPhoto {
 }
 
 /// The owner registration that supplied the phone number with which the nominee was verified.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NomineeRegistration {
     /// The name of the staff member who approved it.
     approved_by: String,
@@ -130,11 +123,10 @@ impl From<Approval> for NomineeRegistration {
 }
 
 /// The personal data of a nomination.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Nominee {
     form: SubmittedForm,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = String, nullable = false)]
+    #[schema(value_type = String)]
     phone: Option<Zeroizing<String>>,
     /// Whether the nominee's identity was verified with a code sent to the phone number on the
     /// roll.
@@ -142,30 +134,20 @@ struct Nominee {
     /// When staff last added or changed the nominee's phone number on the roll. Present only if
     /// that was after the nomination or up to 90 days before it, in which case someone else may
     /// have received the code. A number that the nominee registered has `registration` instead.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     phone_changed_at: Option<Rfc3339>,
     /// Present if the nominee registered as an owner shortly before the nomination.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     registration: Option<NomineeRegistration>,
     /// Accounts of the staff members who checked an identity document.
     identified_by: Vec<String>,
     /// Whether the nominee sent the form online without a code.
     is_sent_without_code: bool,
     /// The reviewer's reason for dismissing the form. Missing unless it was dismissed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     dismissal: Option<String>,
     /// The account that first recorded the nominee's written withdrawal. Two staff members must
     /// record it if the form was sent without a code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     withdrawal_seen_by: Option<String>,
     reviews: Vec<ReviewView>,
     /// Why the chair removed the nominee. Missing unless they were removed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     removal: Option<nominations::RemovalCause>,
 }
 
@@ -196,12 +178,10 @@ impl Nominee {
 }
 
 /// A nomination with its personal data.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NominationDetails {
     nomination: Nomination,
     /// The nominee's personal data. Missing after it has been erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     nominee: Option<Nominee>,
     photos: Vec<StoredPhoto>,
     /// The staff roles that the nominee holds and must give up. Staff accounts are matched by phone
@@ -214,27 +194,18 @@ struct NominationDetails {
     /// The nominee's history on the current committee, if relevant. `sitting` means that they
     /// already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
     /// the reason why they left.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seat: Option<nominations::SeatRemark>,
     /// How this nomination conflicts with the latest roll or the committee, if it does.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     doubt: Option<nominations::RollDoubt>,
     /// How an unchecked form compares with the roll. Missing once it is a nomination.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     form_state: Option<nominations::FormState>,
     /// Present and `true` if the same owner has another nomination or unchecked form. One of them
     /// may be forged, so ask the owner which is theirs.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     has_other_submission: Option<bool>,
 }
 
 /// The query parameter for including the nominees' names in a list.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct NamesQuery {
     /// Whether to include the nominees' names. Access to the names is recorded in the audit log.
     #[serde(default)]
@@ -244,19 +215,15 @@ struct NamesQuery {
 /// One page of nominations, with a pointer to the forms that are not nominations yet.
 // The fields of `ListPage` are repeated, so that the schema is a plain object like that of every
 // other list, not an `allOf`.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NominationPage {
     /// The items, in the requested order.
     #[schema(inline)]
     items: Vec<Nomination>,
     /// The `cursor` for the next page; use it with the same filter and order. Missing on the last
     /// page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next: Option<String>,
     /// The total number of matching rows, if `count=true` was sent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     count: Option<usize>,
     /// How many forms that were sent without a code are waiting for their first ID check. They are
     /// not among the `items`, and the filters do not apply to them.
@@ -337,16 +304,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The list contains no personal data unless names are requested. Only the preparatory group and
 /// supervisors may get it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(NominationPage)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/nominations")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(NominationPage))]
 async fn list_nominations(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -390,17 +350,9 @@ async fn list_nominations(
 ///
 /// This is not logged. To review it, call `POST …/look` and decide with that response's `ETag`, so
 /// that the review fails if the nominee changes anything that the reviewer has seen.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}",
-    operation_id = "get",
-    responses((
-        status = 200,
-        description = "The nomination",
-        body = Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}")]
+#[operation_id = "get"]
+#[responds(200, "The nomination", Nomination, headers("ETag"))]
 fn show_nomination(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let row = nominations::get(ctx, access, &path.poll, &path.nomination)?;
@@ -415,17 +367,9 @@ fn show_nomination(call: StaffCall, path: PathParams<NominationPath>) -> Pending
 /// Get a nomination with its personal data.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
-    operation_id = "look",
-    responses((
-        status = 200,
-        description = "The nomination",
-        body = NominationDetails,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look")]
+#[operation_id = "look"]
+#[responds(200, "The nomination", NominationDetails, headers("ETag"))]
 fn look_at_nomination(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let details = nominations::get_details(ctx, access, &path.poll, &path.nomination)?;
@@ -460,18 +404,12 @@ fn look_at_nomination(call: StaffCall, path: PathParams<NominationPath>) -> Pend
 /// Download a nominee's photo.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
-    operation_id = "look_at_photo",
-    responses((
-        status = 200,
-        description = "The photo",
-        body = Vec<u8>,
-        content_type = "image/jpeg",
-        headers(("Content-Disposition" = String))
-    ))
+#[route(
+    GET,
+    "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}"
 )]
+#[operation_id = "look_at_photo"]
+#[responds(200, "The photo", "image/jpeg", headers("Content-Disposition"))]
 async fn show_photo(call: StaffCall, path: PathParams<PhotoPath>) -> Answer {
     let (row, bytes) = call
         .write_value(move |ctx, access| {
@@ -486,20 +424,10 @@ async fn show_photo(call: StaffCall, path: PathParams<PhotoPath>) -> Answer {
 /// The nomination is decided when two reviews have the same verdict. If the first two disagree, a
 /// third review decides. Only members of the preparatory group may review, and only if they are not
 /// candidates and did not recommend the nominee.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
-    operation_id = "review",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The reviewed nomination",
-        body = Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews")]
+#[operation_id = "review"]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The reviewed nomination", Nomination, headers("ETag"))]
 fn review_nomination(
     call: StaffCall,
     path: PathParams<NominationPath>,
@@ -528,20 +456,10 @@ fn review_nomination(
 ///
 /// Use this after an objection or when there are new facts. The nomination is then reviewed again,
 /// even if the chair had removed the nominee.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
-    operation_id = "reopen",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The reopened nomination",
-        body = Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen")]
+#[operation_id = "reopen"]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The reopened nomination", Nomination, headers("ETag"))]
 fn reopen_review(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {

@@ -9,16 +9,14 @@ use yepiao_server::views::rolls::Unit;
 use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
 
 /// A request to remove a nominee.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewNomineeRemoval {
     /// Either `died`, or the nomination's current `doubt`.
     cause: RemovalCause,
 }
 
 /// A nominee's entry on the latest roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NomineeMatch {
     /// A flat that the nominee owns.
     unit: Unit,
@@ -39,19 +37,9 @@ pub(super) fn routes(router: &mut Router) {
 /// Use this if the nominee has died, or their nomination has a `doubt`. Only the chair may do this.
 /// The nomination becomes `rejected`. A published list shows the removal immediately, and must be
 /// published again. To undo a removal, reopen the review.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The rejected nomination",
-        body = Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The rejected nomination", Nomination, headers("ETag"))]
 fn remove_nominee(
     call: StaffCall,
     path: PathParams<NominationPath>,
@@ -79,19 +67,9 @@ fn remove_nominee(
 /// Use this if the nomination's `doubt` is `not_on_roll`, but the nominee is still an owner. The
 /// entry must have a similar name in the same flat, or the same name in another flat, and must not
 /// have a different ID number. Only the chair may do this. The reviews stay valid.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The updated nomination",
-        body = Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The updated nomination", Nomination, headers("ETag"))]
 fn match_nominee(
     call: StaffCall,
     path: PathParams<NominationPath>,

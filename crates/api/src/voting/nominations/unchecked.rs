@@ -16,8 +16,7 @@ use crate::voting::nominations::form::NominationForm;
 use crate::voting::nominations::{CreatedNomination, Nomination, NominationPath, nomination_reply};
 
 /// A self-nomination without proof of identity.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(super) struct NewUncheckedForm {
     unit: Unit,
     /// The name as written on the roll.
@@ -36,7 +35,7 @@ impl From<NewUncheckedForm> for SentForm {
 }
 
 /// An online form whose sender has not yet shown ID to a reviewer.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct UncheckedForm {
     nomination: Nomination,
     /// The flat as the sender entered it.
@@ -62,8 +61,7 @@ impl From<ListedForm> for UncheckedForm {
 }
 
 /// The reason for dismissing a form.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct FormDismissal {
     /// The sender reads this and may be a stranger, so do not say what the roll contains.
     #[schema(min_length = 1, max_length = 200)]
@@ -128,11 +126,8 @@ pub(super) fn routes(router: &mut Router) {
 /// any other nomination.
 ///
 /// Until its first ID check, staff find the form with `GET …/nominations/forms`.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/nominations/forms",
-    responses((status = 201, description = "Number and secret", body = CreatedNomination))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/nominations/forms")]
+#[responds(201, "Number and secret", CreatedNomination)]
 async fn submit_form(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -153,15 +148,8 @@ async fn submit_form(
 ///
 /// Open and review a form like a nomination. Its first review or ID check moves it to the list of
 /// nominations. Access to the names is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/forms",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<UncheckedForm>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/nominations/forms")]
+#[responds(200, "A page, oldest first", inline(ListPage<UncheckedForm>))]
 fn list_forms(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -179,19 +167,9 @@ fn list_forms(
 ///
 /// The sender can see the reason, and the published candidate list shows how many forms were
 /// dismissed. Any reviewer can still review the form later.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss",
-    params(
-        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "The dismissed form",
-        body = Nomination,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss")]
+#[header("If-Match", "The last version you read, in quotation marks")]
+#[responds(200, "The dismissed form", Nomination, headers("ETag"))]
 fn dismiss_form(
     call: StaffCall,
     path: PathParams<NominationPath>,

@@ -19,19 +19,16 @@ use yepiao_server::render::print::notice_data;
 use yepiao_server::views::NoticePart;
 
 /// Path parameters of a notice.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct NoticePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The notice's id.
-    #[param(value_type = String)]
     notice: NoticeId,
 }
 
 /// A notice to be drafted.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewNotice {
     /// `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
     /// `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
@@ -48,8 +45,7 @@ struct NewNotice {
 }
 
 /// The editable parts of a draft.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NoticeDraft {
     /// First and last day of the period that the notice is about.
     #[schema(value_type = Option<DateRange>)]
@@ -63,8 +59,7 @@ struct NoticeDraft {
 }
 
 /// Query parameters for printing a notice.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct SheetQuery {
     /// `false` prints the notice without its attachments.
     annexes: Option<bool>,
@@ -79,8 +74,7 @@ impl SheetQuery {
 }
 
 /// Query parameters for printing the copies of all boards.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct CopiesQuery {
     /// `true` prints a copy for each of the notice's places, and ignores `annexes`. The main board
     /// gets all attachments. Every other place gets a summary and its own building's flats.
@@ -115,16 +109,9 @@ fn notice_reply(
 }
 
 /// List a poll's notices.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<NoticeListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/notices")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(Page<NoticeListItem>))]
 fn list_notices(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -147,17 +134,9 @@ fn list_notices(
 ///
 /// Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices",
-    operation_id = "begin",
-    responses((
-        status = 201,
-        description = "A draft",
-        body = Notice,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/notices")]
+#[operation_id = "begin"]
+#[responds(201, "A draft", Notice, headers("Location", "ETag"))]
 fn create_notice(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -183,12 +162,9 @@ fn create_notice(
 ///
 /// For a draft, the response lists what is still missing. For a frozen notice, it lists where the
 /// notice was posted.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    operation_id = "show",
-    responses((status = 200, description = "The notice", body = Notice, headers(("ETag" = String))))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}")]
+#[operation_id = "show"]
+#[responds(200, "The notice", Notice, headers("ETag"))]
 fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -201,12 +177,9 @@ fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
 ///
 /// A draft is marked as a draft. Unlike the public page, this includes the published roll even
 /// after its publication period has ended. Canvassers have no access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet",
-    operation_id = "sheet",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet")]
+#[operation_id = "sheet"]
+#[responds(200, "HTML", "text/html")]
 fn print_sheet(
     call: StaffCall,
     path: PathParams<NoticePath>,
@@ -231,13 +204,10 @@ fn print_sheet(
 /// Change a draft's texts, dates or places.
 ///
 /// Only the preparatory group may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    operation_id = "change",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}")]
+#[operation_id = "change"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Changed", Notice, headers("ETag"))]
 fn update_notice(
     call: StaffCall,
     path: PathParams<NoticePath>,
@@ -264,13 +234,10 @@ fn update_notice(
 /// Discard a draft.
 ///
 /// Only the preparatory group may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    operation_id = "discard",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 204, description = "Deleted"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}")]
+#[operation_id = "discard"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(204, "Deleted")]
 fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
@@ -285,13 +252,10 @@ fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswe
 ///
 /// The notice becomes public and never changes again. Mistakes are corrected by another notice.
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
-    operation_id = "freeze",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze")]
+#[operation_id = "freeze"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Frozen", Notice, headers("ETag"))]
 fn freeze_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {

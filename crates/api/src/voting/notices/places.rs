@@ -8,8 +8,7 @@ use crate::voting::notices::views::Notice;
 use crate::voting::notices::{NoticePath, notice_reply};
 
 /// A place where a frozen notice need not be posted after all.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct PlaceToDrop {
     /// One of the notice's `places`.
     #[schema(max_length = 60)]
@@ -20,8 +19,7 @@ struct PlaceToDrop {
 }
 
 /// A place that was dropped by mistake.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct PlaceToRestore {
     /// One of the notice's `dropped_places`.
     #[schema(max_length = 60)]
@@ -40,11 +38,8 @@ pub(super) fn routes(router: &mut Router) {
 /// The notice's period then counts from when it was posted at the remaining places. Its text and
 /// digest do not change. The last place cannot be dropped, nor can one that has a posting record.
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/drop-place",
-    responses((status = 200, description = "Dropped", body = Notice, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/drop-place")]
+#[responds(200, "Dropped", Notice, headers("ETag"))]
 fn drop_place(
     call: StaffCall,
     path: PathParams<NoticePath>,
@@ -63,11 +58,8 @@ fn drop_place(
 /// Restore a place that was dropped from a frozen notice.
 ///
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place",
-    responses((status = 200, description = "Restored", body = Notice, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place")]
+#[responds(200, "Restored", Notice, headers("ETag"))]
 fn restore_place(
     call: StaffCall,
     path: PathParams<NoticePath>,

@@ -16,23 +16,20 @@ use yepiao_store::voting::notice as rows;
 use crate::voting::notices::NoticePath;
 
 /// Path parameters of a posting record.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PostingPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The notice's id.
-    #[param(value_type = String)]
     notice: NoticeId,
     /// The id of the posting record.
-    #[param(value_type = String)]
     posting: PostingId,
 }
 
 /// Query parameters for reporting whether a notice is posted at a place. The request body is a
 /// photo of that place.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
+#[derive(Clone)]
 #[serde(deny_unknown_fields)]
 struct ObservationQuery {
     /// One of the notice's places.
@@ -48,7 +45,7 @@ struct ObservationQuery {
 }
 
 /// A record of whether a notice was posted at one place at one time.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Posting {
     id: String,
     place: String,
@@ -84,12 +81,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the posting records of a frozen notice.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
-    operation_id = "postings",
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Posting>)))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings")]
+#[operation_id = "postings"]
+#[responds(200, "A page, oldest first", inline(Page<Posting>))]
 fn list_postings(
     call: StaffCall,
     path: PathParams<NoticePath>,
@@ -111,17 +105,10 @@ fn list_postings(
 /// The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
 /// A posting record cannot be changed. Only the preparatory group, supervisors and canvassers may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
-    operation_id = "post",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The photo"
-    ),
-    responses((status = 201, description = "Recorded", body = Posting))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings")]
+#[operation_id = "post"]
+#[accepts("The photo")]
+#[responds(201, "Recorded", Posting)]
 async fn record_posting(
     call: StaffCall,
     path: PathParams<NoticePath>,
@@ -174,16 +161,11 @@ async fn record_posting(
 /// Get the photo of a posting record.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo",
-    responses((
-        status = 200,
-        description = "The photo",
-        body = Vec<u8>,
-        content_type = "image/jpeg"
-    ))
+#[route(
+    GET,
+    "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo"
 )]
+#[responds(200, "The photo", "image/jpeg")]
 async fn show_photo(call: StaffCall, path: PathParams<PostingPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

@@ -15,7 +15,7 @@ use crate::voting::notices::SheetQuery;
 use crate::voting::notices::views::{NoticeListItem, PublicNotice};
 
 /// Path parameter of a frozen notice.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PublicNoticePath {
     /// The notice's SHA-256 in hexadecimal, as printed on it.
     digest: String,
@@ -33,16 +33,9 @@ pub(super) fn routes(router: &mut Router) {
 /// List a poll's frozen notices.
 ///
 /// A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/notices",
-    operation_id = "notices",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<NoticeListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/notices")]
+#[operation_id = "notices"]
+#[responds(200, "A page, oldest first", inline(Page<NoticeListItem>))]
 fn list_notices(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -60,12 +53,9 @@ fn list_notices(
 }
 
 /// Get a frozen notice and where it was posted.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/notices/{digest}",
-    operation_id = "notice",
-    responses((status = 200, description = "The notice", body = PublicNotice))
-)]
+#[route(GET, "/api/v1/public/notices/{digest}")]
+#[operation_id = "notice"]
+#[responds(200, "The notice", PublicNotice)]
 fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let notice = notices::load_public(ctx, &path.digest)?;
@@ -86,12 +76,9 @@ async fn load_public_notice(
 /// Download the exact bytes of the notice.
 ///
 /// Its digest is computed from these bytes.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/notices/{digest}/frozen",
-    operation_id = "notice_frozen",
-    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
-)]
+#[route(GET, "/api/v1/public/notices/{digest}/frozen")]
+#[operation_id = "notice_frozen"]
+#[responds(200, "Canonical JSON (RFC 8785)", Object)]
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
     let notice = load_public_notice(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("application/json").body(notice.row.text))
@@ -101,17 +88,9 @@ async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answ
 ///
 /// The notice's attachments are appended while they are public. An attachment can be the roll by
 /// building, the full texts, the candidates, a sample ballot or the result.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/notices/{digest}/print",
-    operation_id = "notice_print",
-    responses((
-        status = 200,
-        description = "An HTML page with a print button",
-        body = String,
-        content_type = "text/html"
-    ))
-)]
+#[route(GET, "/api/v1/public/notices/{digest}/print")]
+#[operation_id = "notice_print"]
+#[responds(200, "An HTML page with a print button", "text/html")]
 async fn print_notice(
     call: Call,
     path: PathParams<PublicNoticePath>,

@@ -13,8 +13,7 @@ use yepiao_server::views::{NoticePart, to_notice_parts};
 use yepiao_store::Timestamp;
 
 /// A range of days in local time, including the first and the last day.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Days)]
+#[response(as = Days)]
 pub(super) struct DateRange {
     /// The first day, for example `2026-04-20`.
     #[schema(format = Date)]
@@ -25,29 +24,22 @@ pub(super) struct DateRange {
 }
 
 /// A notice in a list.
-#[derive(Serialize, ToSchema)]
-#[schema(as = NoticeInList)]
+#[response(as = NoticeInList)]
 pub(super) struct NoticeListItem {
     id: String,
     /// The kind of notice.
     kind: NoticeKind,
     /// Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     delivery: bool,
     title: String,
     /// SHA-256 of the frozen notice, hexadecimal; missing for a draft.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     digest: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     frozen_at: Option<Rfc3339>,
 }
 
 /// A reason why a draft cannot be frozen yet.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Missing)]
+#[response(as = Missing)]
 struct DraftProblem {
     /// A JSON pointer (RFC 6901) to the affected field in the request that updates the draft.
     pointer: String,
@@ -67,13 +59,10 @@ impl From<InvalidField> for DraftProblem {
 }
 
 /// Where a frozen notice has been posted so far.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Hung)]
+#[response(as = Hung)]
 pub(super) struct PostingStatus {
     /// The time from which the notice has been on display at all required locations. Omitted if it
     /// is missing from any of them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     since: Option<Rfc3339>,
     /// The places for which no photo of the posted notice has been uploaded.
     missing: Vec<String>,
@@ -92,7 +81,7 @@ impl From<PostingSummary> for PostingStatus {
 }
 
 /// A place where a frozen notice no longer has to be posted.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DroppedPlace {
     place: String,
     /// The chair's reason.
@@ -110,17 +99,14 @@ fn list_dropped_places(notice: &notice_records::Notice) -> Vec<DroppedPlace> {
 }
 
 /// A notice.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct Notice {
     id: String,
     poll: String,
     kind: NoticeKind,
     /// Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     delivery: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     window: Option<DateRange>,
     parts: Vec<NoticePart>,
     /// The digests of the documents that the notice publishes, in the form in which they are
@@ -128,40 +114,27 @@ pub(super) struct Notice {
     /// frozen.
     names: Vec<String>,
     /// Digest of the notice that this one corrects.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     corrects: Option<String>,
     /// Digests of the frozen notices that correct this one.
     corrected_by: Vec<String>,
     /// The places where the notice has to be posted.
     places: Vec<String>,
     /// The place that gets the copy with all attachments. Present only for frozen notices.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     main_place: Option<String>,
     /// The places that the chair dropped after the notice was frozen.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     dropped_places: Vec<DroppedPlace>,
     /// SHA-256 of the frozen notice, hexadecimal; missing for a draft.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     digest: Option<String>,
     created_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     frozen_at: Option<Rfc3339>,
     /// What has to be completed before the draft can be frozen.
     missing: Vec<DraftProblem>,
     /// Warnings about periods that are too short, in Chinese and English.
     warnings: Vec<String>,
     /// Where the notice has been posted so far. Present only for frozen notices.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     hung: Option<PostingStatus>,
     /// Present if staff entered the notice on behalf of another organisation (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
 }
 
@@ -234,20 +207,16 @@ impl Notice {
 }
 
 /// The public view of a frozen notice.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct PublicNotice {
     /// SHA-256 of the exact bytes at `…/frozen`, hexadecimal.
     digest: String,
     poll: String,
     kind: NoticeKind,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     window: Option<DateRange>,
     parts: Vec<NoticePart>,
     /// Digests of the documents that the notice publishes.
     names: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     corrects: Option<String>,
     corrected_by: Vec<String>,
     frozen_at: Rfc3339,
@@ -255,13 +224,10 @@ pub(super) struct PublicNotice {
     places: Vec<String>,
     /// The places that the chair dropped after the notice was frozen.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     dropped_places: Vec<DroppedPlace>,
     hung: PostingStatus,
     /// Present if the community's staff signed the notice on behalf of another organisation, or
     /// jointly with one (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
 }
 

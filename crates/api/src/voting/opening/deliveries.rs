@@ -11,8 +11,7 @@ use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::rolls::Address;
 
 /// A delivery to be recorded.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewDelivery {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
@@ -26,8 +25,7 @@ struct NewDelivery {
 }
 
 /// A recorded delivery, with the voter to whom the slip belongs.
-#[derive(Serialize, ToSchema)]
-#[schema(as = DeliveryRecorded)]
+#[response(as = DeliveryRecorded)]
 struct CreatedDelivery {
     /// The id of the delivery record.
     id: String,
@@ -44,27 +42,23 @@ struct CreatedDelivery {
 }
 
 /// Path parameters of a delivery record.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct DeliveryPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The id of the delivery record.
-    #[param(value_type = String)]
     delivery: DeliveryId,
 }
 
 /// A correction of a delivery record.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct DeliveryMistake {
     because: CorrectionReason,
 }
 
 /// The number of voters in a stairwell (单元) by delivery status, according to each slip's latest
 /// valid delivery record.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SlipsOfStair)]
+#[response(as = SlipsOfStair)]
 struct StairSlipCounts {
     building: String,
     stair: String,
@@ -83,7 +77,7 @@ struct StairSlipCounts {
 }
 
 /// Slip counts for all stairwells that the caller may see.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DeliveriesByStair {
     stairs: Vec<StairSlipCounts>,
 }
@@ -101,12 +95,9 @@ pub(super) fn routes(router: &mut Router) {
 /// The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
 /// voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
 /// for their own buildings.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
-    operation_id = "deliver",
-    responses((status = 201, description = "Recorded", body = CreatedDelivery))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/slips/deliveries")]
+#[operation_id = "deliver"]
+#[responds(201, "Recorded", CreatedDelivery)]
 fn record_delivery(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -142,12 +133,9 @@ fn record_delivery(
 /// The slip then counts as not delivered. The record is kept, and the people named in it still must
 /// not confirm the voter's identity. Only the person who delivered the slip, the person who
 /// recorded the delivery, and the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
-    operation_id = "take_back",
-    responses((status = 204, description = "Marked as wrong"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back")]
+#[operation_id = "take_back"]
+#[responds(204, "Marked as wrong")]
 fn withdraw_delivery(
     call: StaffCall,
     path: PathParams<DeliveryPath>,
@@ -163,12 +151,9 @@ fn withdraw_delivery(
 /// Count delivered and undelivered slips by building and stairwell.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
-    operation_id = "by_stair",
-    responses((status = 200, description = "The counts by stairwell", body = DeliveriesByStair))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/slips/deliveries")]
+#[operation_id = "by_stair"]
+#[responds(200, "The counts by stairwell", DeliveriesByStair)]
 fn count_deliveries(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

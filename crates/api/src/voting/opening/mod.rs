@@ -23,8 +23,7 @@ use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
 
 /// The chair's settings for opening the voting.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewOpening {
     /// The latest time to which the voting may be extended. The default is the latest that the
     /// rules allow. Send `null` to rule out an extension.
@@ -43,8 +42,7 @@ struct NewOpening {
 }
 
 /// A cosigner who monitors the log and signs in the C2SP cosignature/v1 format.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewCosigner {
     /// The cosigner's name: a URL without its scheme.
     #[schema(min_length = 1, max_length = 200, example = "jiedao.example.cn/w1")]
@@ -55,8 +53,7 @@ struct NewCosigner {
 }
 
 /// The data that is locked before voting starts (`opening.json`). Its files are public.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OpeningShown)]
+#[response(as = OpeningShown)]
 struct OpeningView {
     /// SHA-256 of `opening.json`, hexadecimal.
     digest: String,
@@ -71,31 +68,24 @@ struct OpeningView {
 }
 
 /// A poll step that the service runs automatically at a scheduled time.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Due)]
+#[response(as = Due)]
 struct ScheduledStep {
     action: TimerAction,
     at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     done_at: Option<Rfc3339>,
     /// The error code, if the step failed at its scheduled time.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     refused: Option<String>,
 }
 
 /// A request to extend voting, with the new end time.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewEnd {
     #[schema(format = DateTime, max_length = 40)]
     until: String,
 }
 
 /// The time at which voting ends.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EndShown)]
+#[response(as = EndShown)]
 struct VotingEnd {
     ends: Rfc3339,
 }
@@ -145,12 +135,9 @@ fn opening_reply(
 ///
 /// Unless you have called `POST …/voters`, this also freezes the voters, and the service generates
 /// their credentials. You then count as the issuer of the slips, and cannot check voters' IDs.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/opening",
-    operation_id = "prepare",
-    responses((status = 201, description = "Prepared", body = OpeningView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/opening")]
+#[operation_id = "prepare"]
+#[responds(201, "Prepared", OpeningView)]
 async fn prepare_opening(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -205,12 +192,9 @@ async fn prepare_opening(
 }
 
 /// Get the opening and the times at which the poll opens and closes.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/opening",
-    operation_id = "show",
-    responses((status = 200, description = "The opening", body = OpeningView))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/opening")]
+#[operation_id = "show"]
+#[responds(200, "The opening", OpeningView)]
 fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -223,13 +207,10 @@ fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// The chair may do this once, before voting ends, up to the limit set in the opening. It is
 /// recorded in the public log.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/extend",
-    operation_id = "extend",
-    params(("If-Match" = String, Header, description = "The poll's latest ETag")),
-    responses((status = 200, description = "Extended", body = VotingEnd))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/extend")]
+#[operation_id = "extend"]
+#[header("If-Match", "The poll's latest ETag")]
+#[responds(200, "Extended", VotingEnd)]
 fn extend_voting(call: StaffCall, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -243,10 +224,9 @@ fn extend_voting(call: StaffCall, path: PathParams<PollPath>, body: Body<NewEnd>
 }
 
 /// Path parameters of one of the opening's files.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct OpeningFilePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// `opening.json`, `election.json`, `trustees.json`, `people.json` or `area.json`.
     file: String,
@@ -257,17 +237,14 @@ struct OpeningFilePath {
 /// The exact bytes are returned, and they never change. `people.json` and `area.json` list every
 /// voter, and are public only while the election record is public. With secret ballots, `area.json`
 /// answers `403`, because it shows which flat has which credential. It is part of the full record.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/opening/{file}",
-    tag = "public",
-    operation_id = "file",
-    responses((
-        status = 200,
-        description = "An object for `opening.json` and `election.json`, otherwise an array",
-        body = serde_json::Value,
-        headers(("ETag" = String))
-    ))
+#[route(GET, "/api/v1/public/polls/{poll}/opening/{file}")]
+#[tag = "public"]
+#[operation_id = "file"]
+#[responds(
+    200,
+    "An object for `opening.json` and `election.json`, otherwise an array",
+    inline(serde_json::Value),
+    headers("ETag")
 )]
 async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer {
     if path.file == "area.json" {

@@ -1,8 +1,6 @@
 //! Slips (投票通知单): print, send, replace and void them.
 
 use actix_web::HttpResponse;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::beginning;
 use yepiao_flows::accounts::access::CommunityAccess;
@@ -16,6 +14,7 @@ use yepiao_flows::voting::convening::polls::{self, LockedPoll};
 use yepiao_flows::voting::convening::shares;
 use yepiao_flows::{Context, Error, Permission, Refusal, ResultExt as _};
 use yepiao_server::http::reply;
+use yepiao_server::prelude::{path_params, request, response, route};
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::shares::describe_own_shares;
 use yepiao_server::render::print::slips::{Header, SlipData, SlipDocument, SlipSize};
@@ -31,9 +30,7 @@ use zeroize::Zeroizing;
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not
 /// vote by phone. By default, the slips show the poll's own contact details and ballot boxes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = SheetAsked)]
+#[request(as = SheetAsked)]
 struct SheetRequest {
     #[schema(max_length = 40)]
     building: Option<String>,
@@ -60,15 +57,13 @@ struct SheetRequest {
 }
 
 /// Slips for printing.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SlipsShown)]
+#[response(as = SlipsShown)]
 struct SlipList {
     slips: Vec<SlipView>,
 }
 
 /// A slip.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SlipShown)]
+#[response(as = SlipShown)]
 struct SlipView {
     /// The voter's number on the roll.
     number: i64,
@@ -83,28 +78,22 @@ struct SlipView {
     serial: String,
     /// The link for the QR code. Missing if an external authority generates the credentials and
     /// prints the slips.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     link: Option<String>,
     /// `POST` to this path to get the link's QR code as PNG. Missing if `link` is.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     qr_code_path: Option<String>,
 }
 
 /// Path parameters of a voter.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct VoterPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }
 
 /// The reason for replacing or voiding a slip.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewSlip {
     because: VoidReason,
 }
@@ -124,12 +113,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// If the service generates the credentials, the request is logged as an access to credentials.
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/slips/print",
-    operation_id = "print",
-    responses((status = 200, description = "A page, in the order of the roll", body = SlipList))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/slips/print")]
+#[operation_id = "print"]
+#[responds(200, "A page, in the order of the roll", SlipList)]
 fn print_slips(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -167,12 +153,9 @@ fn print_slips(
 /// Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
 /// slip in a large font, with pictures. Only the chair may do this. If an authority generates the
 /// credentials, it prints the slips instead.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
-    operation_id = "sheet",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/slips/sheet")]
+#[operation_id = "sheet"]
+#[responds(200, "HTML", "text/html")]
 async fn print_sheet(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -280,12 +263,9 @@ async fn print_sheet(
 ///
 /// The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
 /// slip has to be printed afterwards. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
-    operation_id = "reissue",
-    responses((status = 204, description = "Issued"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip")]
+#[operation_id = "reissue"]
+#[responds(204, "Issued")]
 fn reissue_slip(
     call: StaffCall,
     path: PathParams<VoterPath>,
@@ -304,12 +284,9 @@ fn reissue_slip(
 /// new slip cannot be printed. Only the chair may do this, and only if the service generates the
 /// credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
 /// before then, the request is refused.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
-    operation_id = "send",
-    responses((status = 202, description = "Queued", body = Message))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send")]
+#[operation_id = "send"]
+#[responds(202, "Queued", Message)]
 fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {
@@ -324,12 +301,9 @@ fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
 ///
 /// Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
 /// sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
-    operation_id = "void",
-    responses((status = 204, description = "Voided"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void")]
+#[operation_id = "void"]
+#[responds(204, "Voided")]
 fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         change_slip(ctx, access, &path, &body, |ctx, access, poll, reason| {
@@ -356,17 +330,9 @@ fn change_slip(
 ///
 /// Only the chair may do this, and only if the service generates the credentials. It is logged as
 /// an access to credentials.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
-    operation_id = "code",
-    responses((
-        status = 200,
-        description = "The QR code",
-        body = Vec<u8>,
-        content_type = "image/png"
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code")]
+#[operation_id = "code"]
+#[responds(200, "The QR code", "image/png")]
 async fn download_qr_code(call: StaffCall, path: PathParams<VoterPath>) -> Answer {
     let service = call.shared_service();
     let png = call.write_value(move |ctx, access| {

@@ -14,13 +14,13 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The open questions about a poll's staff.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StaffQuestions {
     questions: Vec<StaffQuestion>,
 }
 
 /// Something that a colleague can confirm about a staff member.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StaffQuestion {
     id: String,
     /// What you confirm:
@@ -34,12 +34,10 @@ struct StaffQuestion {
     /// The name under which the account acts in this poll.
     name: String,
     /// When the reset link or invitation was used.
-    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime)]
     since: Option<Rfc3339>,
     /// When a posted notice lets the account work without a confirmation, except in rulings. For a
     /// reset that preceded the meeting notice, this is when the meeting was announced.
-    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime)]
     announced_from: Option<Rfc3339>,
     /// Whether the question currently prevents any step other than a ruling.
@@ -51,8 +49,7 @@ struct StaffQuestion {
 }
 
 /// The question that you answer with yes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct StaffConfirmation {
     /// The question's `id`.
     #[schema(max_length = 200)]
@@ -88,11 +85,8 @@ fn load_questions(
 ///
 /// Use this after the errors `accounts_linked`, `witness_password_reset`, `same_person`,
 /// `staff_namesake` and `needed_for_ruling`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/staff-questions",
-    responses((status = 200, description = "The open questions", body = StaffQuestions))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/staff-questions")]
+#[responds(200, "The open questions", StaffQuestions)]
 fn show_staff_questions(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         // The console asks on every page, including for erased polls and members who face recall.
@@ -106,11 +100,8 @@ fn show_staff_questions(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 ///
 /// You must not be linked to their account or have an interest in the outcome. Confirming a `reset`
 /// or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm",
-    responses((status = 200, description = "The remaining questions", body = StaffQuestions))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm")]
+#[responds(200, "The remaining questions", StaffQuestions)]
 fn confirm_staff_question(
     call: StaffCall,
     path: PathParams<PollPath>,

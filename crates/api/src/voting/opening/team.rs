@@ -12,8 +12,7 @@ use yepiao_store::voting::team::Side;
 use super::trustees::{TrusteeLink, to_trustee_link};
 
 /// The team to appoint. The caller is its first member.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTeam {
     chair_side: Side,
     #[schema(value_type = Vec<NewTeamMember>, min_items = 2, max_items = 2)]
@@ -25,8 +24,7 @@ struct NewTeam {
 }
 
 /// One of the chair's two colleagues. Give either `account` or `name`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTeamMember {
     /// The account of a member, teller or canvasser of the community.
     #[schema(value_type = Option<String>, max_length = 64)]
@@ -55,14 +53,14 @@ impl NewTeamMember {
 }
 
 /// A poll's team.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Team {
     /// The chair and the two colleagues, or an empty list if no team has been appointed.
     members: Vec<TeamMember>,
 }
 
 /// A member of a poll's team.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TeamMember {
     /// The member's number. The chair has number 1.
     place: i64,
@@ -70,8 +68,6 @@ struct TeamMember {
     side: Side,
     state: MemberState,
     /// Missing until the invitation is accepted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     account: Option<String>,
     is_trustee: bool,
 }
@@ -90,13 +86,13 @@ impl From<Member> for TeamMember {
 }
 
 /// The invitations of the colleagues who are new to the team and have no account.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TeamInvitations {
     invitations: Vec<TeamInvitation>,
 }
 
 /// A one-time link that gives a colleague all their roles. It is shown only once.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TeamInvitation {
     place: i64,
     link: String,
@@ -104,10 +100,9 @@ struct TeamInvitation {
 }
 
 /// Path parameters of a team member.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TeamMemberPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The member's number: 2 or 3.
     place: i64,
@@ -139,11 +134,8 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
 /// in a paper-only poll, or `others` if you appoint them separately or leave the key of a paper-only
 /// poll to the service. Only the chair may do this, until the opening is prepared or, if the
 /// service holds the key, until voting opens.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/team",
-    responses((status = 201, description = "The new invitations", body = TeamInvitations))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/team")]
+#[responds(201, "The new invitations", TeamInvitations)]
 fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -162,11 +154,8 @@ fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -
 }
 
 /// Get a poll's team.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/team",
-    responses((status = 200, description = "The team", body = Team))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/team")]
+#[responds(200, "The team", Team)]
 fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -178,11 +167,8 @@ fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// Create a new invitation for a colleague who has not joined yet.
 ///
 /// The previous invitation stops working. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation",
-    responses((status = 201, description = "The invitation", body = TeamInvitation))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation")]
+#[responds(201, "The invitation", TeamInvitation)]
 fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {
@@ -195,12 +181,9 @@ fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> P
 /// Create your own trustee link.
 ///
 /// Your previous link stops working. The response is 404 unless you are on the team and hold a key.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/team/trustee-link",
-    tag = "trustees",
-    responses((status = 201, description = "The link", body = TrusteeLink))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/team/trustee-link")]
+#[tag = "trustees"]
+#[responds(201, "The link", TrusteeLink)]
 fn create_own_link(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {

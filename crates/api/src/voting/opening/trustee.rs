@@ -8,9 +8,7 @@ use yepiao_server::prelude::*;
 use crate::voting::opening::trustees::TrusteeTable;
 
 /// A trustee's link.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = ByLink)]
+#[request(as = ByLink)]
 struct CeremonyLinkBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -18,9 +16,7 @@ struct CeremonyLinkBody {
 }
 
 /// A key ceremony message, as written by `yepiao trustee`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewTrusteeMessage)]
+#[request(as = NewTrusteeMessage)]
 struct CeremonyMessageBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -34,7 +30,7 @@ struct CeremonyMessageBody {
 }
 
 /// The key ceremony as a trustee sees it.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TrusteeView {
     /// The poll's id.
     poll: String,
@@ -60,12 +56,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the state of the key ceremony, as a trustee.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/trustee/table",
-    operation_id = "look",
-    responses((status = 200, description = "The state of the ceremony", body = TrusteeView))
-)]
+#[route(POST, "/api/v1/public/trustee/table")]
+#[operation_id = "look"]
+#[responds(200, "The state of the ceremony", TrusteeView)]
 async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let CeremonyLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
@@ -77,16 +70,9 @@ async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
 /// Submit a message of the key ceremony, as a trustee.
 ///
 /// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/trustee/messages",
-    operation_id = "hand_in",
-    responses((
-        status = 200,
-        description = "The state of the ceremony after the message",
-        body = TrusteeView
-    ))
-)]
+#[route(POST, "/api/v1/public/trustee/messages")]
+#[operation_id = "hand_in"]
+#[responds(200, "The state of the ceremony after the message", TrusteeView)]
 async fn submit_message(call: Call, body: Body<CeremonyMessageBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
     let CeremonyMessageBody { secret, step, message } =

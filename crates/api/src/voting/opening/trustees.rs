@@ -7,8 +7,7 @@ use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
 
 /// The trustees to appoint for a poll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewTrustees {
     /// Names of the trustees who hold an individual key. All of them are needed for the count.
     #[serde(default)]
@@ -28,13 +27,13 @@ struct NewTrustees {
 }
 
 /// The trustees' new links. They are shown only once.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TrusteeLinks {
     links: Vec<TrusteeLink>,
 }
 
 /// A trustee's link. Whoever has it can act as this trustee.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct TrusteeLink {
     /// The trustee's number, starting at 1.
     place: i64,
@@ -43,39 +42,31 @@ pub(super) struct TrusteeLink {
 }
 
 /// The trustees of a poll and the state of their key ceremony. This data is public.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct TrusteeTable {
     /// How many holders of the joint key are needed to decrypt the totals.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     threshold: Option<i64>,
     trustees: Vec<TrusteeSeat>,
     messages: Vec<TrusteeMessage>,
     /// The content of `trustees.json`. Missing until the key is complete.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     list: Option<String>,
     /// SHA-256 of `trustees.json`, hexadecimal.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     digest: Option<String>,
 }
 
 /// A trustee.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TrusteeSeat {
     /// The trustee's number, starting at 1.
     place: i64,
     name: String,
     /// The trustee's number among the joint key's holders, starting at 1. Missing for a trustee
     /// with an individual key.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     member: Option<i64>,
 }
 
 /// A key ceremony message from a trustee.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TrusteeMessage {
     /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
     /// the joint key).
@@ -113,10 +104,9 @@ impl From<CeremonyState> for TrusteeTable {
 }
 
 /// Path parameters of a trustee.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct TrusteePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The trustee's number, starting at 1.
     place: i64,
@@ -146,16 +136,9 @@ fn load_ceremony(ctx: &mut Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
 /// Appoint the trustees and create a link for each.
 ///
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/trustees",
-    operation_id = "name",
-    responses((
-        status = 201,
-        description = "The trustees' links, which are shown only once",
-        body = TrusteeLinks
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/trustees")]
+#[operation_id = "name"]
+#[responds(201, "The trustees' links, which are shown only once", TrusteeLinks)]
 fn appoint_trustees(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -180,12 +163,9 @@ fn appoint_trustees(
 }
 
 /// Get the trustees and the state of their key ceremony.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/trustees",
-    operation_id = "show",
-    responses((status = 200, description = "The trustees", body = TrusteeTable))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/trustees")]
+#[operation_id = "show"]
+#[responds(200, "The trustees", TrusteeTable)]
 fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -196,12 +176,9 @@ fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// Create a new link for a trustee.
 ///
 /// The previous link stops working. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
-    operation_id = "relink",
-    responses((status = 201, description = "The link", body = TrusteeLink))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link")]
+#[operation_id = "relink"]
+#[responds(201, "The link", TrusteeLink)]
 fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {
@@ -212,18 +189,10 @@ fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer
 }
 
 /// Get the trustees of a public poll and the state of their key ceremony.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/trustees",
-    tag = "public",
-    operation_id = "holders",
-    responses((
-        status = 200,
-        description = "The trustees",
-        body = TrusteeTable,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/trustees")]
+#[tag = "public"]
+#[operation_id = "holders"]
+#[responds(200, "The trustees", TrusteeTable, headers("ETag"))]
 fn list_trustees(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         polls::load_public(ctx, &path.poll)?;

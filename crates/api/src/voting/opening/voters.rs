@@ -34,15 +34,12 @@ enum NewVoters {
 }
 
 /// The frozen voter list of a poll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = VotersShown)]
+#[response(as = VotersShown)]
 struct VoterListView {
     /// The id of the roll's version.
     roll_version: String,
     made_by: CredentialMaker,
     /// The note on why the service generates the credentials, if one was given.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     because: Option<String>,
     frozen_at: Rfc3339,
     voters: i64,
@@ -81,12 +78,9 @@ fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
 /// This also sets who generates the credentials, and issues a slip to every voter. Only the chair
 /// may do this. `POST …/opening` does it too, so you need this call only for a credential authority
 /// or to print the slips earlier.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters",
-    operation_id = "freeze",
-    responses((status = 201, description = "Frozen", body = VoterListView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters")]
+#[operation_id = "freeze"]
+#[responds(201, "Frozen", VoterListView)]
 async fn freeze_voters(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -141,12 +135,9 @@ pub(super) async fn write_voter_batches(
 }
 
 /// Get the number of voters, and who generates their credentials.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters",
-    operation_id = "show",
-    responses((status = 200, description = "The voters", body = VoterListView))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/voters")]
+#[operation_id = "show"]
+#[responds(200, "The voters", VoterListView)]
 fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -158,12 +149,9 @@ fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// The file contains addresses, masked names and serials. Each export is logged. Only the chair may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/export",
-    operation_id = "export",
-    responses((status = 200, description = "voters.json", body = Object))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/export")]
+#[operation_id = "export"]
+#[responds(200, "voters.json", Object)]
 fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {
@@ -177,17 +165,10 @@ fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// The file contains a public credential for each voter and replaces an earlier import. Only the
 /// chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/voters/points",
-    operation_id = "import",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "points.json, 16 MiB at most"
-    ),
-    responses((status = 200, description = "Imported", body = VoterListView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/points")]
+#[operation_id = "import"]
+#[accepts("points.json, 16 MiB at most")]
+#[responds(200, "Imported", VoterListView)]
 async fn import_credentials(
     call: StaffCall,
     path: PathParams<PollPath>,

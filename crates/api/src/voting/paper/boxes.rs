@@ -38,7 +38,7 @@ struct BoxOpening {
 }
 
 /// The boxes of a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Boxes {
     openings: Vec<BoxOpening>,
     /// Whether envelopes can still be recorded after voting ends. This is no longer possible once
@@ -63,8 +63,7 @@ struct Boxes {
 }
 
 /// The details of a sealed box, as entered by a teller.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewBoxSeal {
     /// The box's name. Published in the record.
     #[serde(rename = "box")]
@@ -90,7 +89,7 @@ struct NewBoxSeal {
 }
 
 /// A sealed box.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoxSeal {
     #[serde(rename = "box")]
     name: String,
@@ -118,27 +117,21 @@ impl BoxSeal {
 }
 
 /// A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BallotBox {
     #[serde(rename = "box")]
     name: String,
     state: BoxState,
     /// The envelopes scanned from the box, including rejected and previously recorded ones.
     scanned: u32,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seal: Option<BoxStatement>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     proposal: Option<BoxStatement>,
     /// Present if a correction has admitted or excluded the box.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     piles: Option<BoxPiles>,
 }
 
 /// How to sort a box's scanned envelopes after a correction.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoxPiles {
     /// The number of envelopes that count.
     counted: usize,
@@ -147,7 +140,7 @@ struct BoxPiles {
 }
 
 /// What one or two people stated about a box.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct BoxStatement {
     sealed_at: Rfc3339,
     envelopes: u32,
@@ -158,8 +151,6 @@ struct BoxStatement {
     no_late_ballots: bool,
     tellers: Vec<String>,
     /// The reason, if this is a correction.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<String>,
     /// Whether the caller stated this first.
     mine: bool,
@@ -191,11 +182,8 @@ impl BallotBox {
 /// List the openings of the ballot boxes, with their times and witnesses.
 ///
 /// Canvassers have no access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-    responses((status = 200, description = "The openings", body = Boxes))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/boxes")]
+#[responds(200, "The openings", Boxes)]
 fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -253,11 +241,8 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
 /// the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals")]
+#[responds(204, "Recorded")]
 fn confirm_box(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -280,11 +265,8 @@ fn confirm_box(
 /// The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
 /// envelope can be recorded afterwards. It therefore fails while a box does not balance, or while
 /// a correction, a scanned envelope, a reported fault or a choice between envelopes is pending.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/boxes")]
+#[responds(204, "Recorded")]
 fn record_box_opening(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -24,7 +24,7 @@ use yepiao_server::{Callers, HandlerError};
 use yepiao_store::Timestamp;
 
 /// The state of a poll's paper ballots.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Papers {
     balance: PaperBalance,
     /// The number of invalid returned paper ballots for each reason.
@@ -39,23 +39,15 @@ struct Papers {
     entered: Vec<PaperTeller>,
     /// How this round is counted, once somebody has entered totals. It is `read_aloud` if either
     /// teller said so.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     method: Option<CountMethod>,
     /// The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
     /// Only `GET …/papers` includes it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     own_step: Option<CountStep>,
     /// The colleagues who could make the other count. Check your pair here before you start. Only
     /// `GET …/papers` includes it, and only while you may count.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     partners: Option<Vec<PaperPartner>>,
     /// How many unreturned ballots the caller gave out, and therefore cannot receive. Only
     /// `GET …/papers` includes it, and only if there are any.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     own_outstanding: Option<i64>,
     /// Whether the caller may get the totals, the tally sheet and its scan.
     may_see_totals: bool,
@@ -66,28 +58,21 @@ struct Papers {
     /// Whether two tellers agree on the totals.
     agreed: bool,
     /// SHA-256 of the scan of the signed sheet, hexadecimal.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     scan: Option<String>,
     /// When the sheet was sealed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     sealed_at: Option<Rfc3339>,
     /// The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
     /// keep them sealed and count them as void. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     set_aside: Vec<String>,
     /// The restarts of the count, oldest first.
     begun_anew: Vec<PaperRestart>,
 }
 
 /// A colleague who may count. Once one of them has entered totals, the others are not listed.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperPartner {
     name: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     obstacle: Option<RulingObstacle>,
 }
 
@@ -98,7 +83,7 @@ impl From<counters::Partner> for PaperPartner {
 }
 
 /// A restart of the count before its sheet was sealed.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperRestart {
     at: Rfc3339,
     /// The teller who restarted the count.
@@ -113,8 +98,7 @@ impl From<paper_count::CountRestart> for PaperRestart {
 }
 
 /// The reason for restarting a count.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewPaperRestart {
     #[schema(min_length = 1, max_length = 200, example = "计票人王芳住院，不能签字")]
     reason: String,
@@ -150,7 +134,7 @@ impl Papers {
 
 /// The number of paper ballots by state: printed = issued + unused, issued = returned +
 /// outstanding, returned = valid + void + duplicate.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperBalance {
     printed: u64,
     issued: u64,
@@ -171,7 +155,7 @@ impl From<Serials> for PaperBalance {
 }
 
 /// A teller who has counted the paper ballots.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperTeller {
     name: String,
     entered: Rfc3339,
@@ -187,8 +171,7 @@ impl From<Teller> for PaperTeller {
 }
 
 /// The totals of one teller.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct PaperTally {
     pile: PaperPile,
     /// The totals for each question, in the election's order.
@@ -201,8 +184,7 @@ struct PaperTally {
 }
 
 /// The number of paper ballots of each kind that the teller counted by hand.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct PaperPile {
     /// Paper ballots that were printed but not issued.
     unused: u64,
@@ -272,7 +254,7 @@ impl From<QuestionTotals> for PaperQuestionTotals {
 }
 
 /// The totals on which two tellers agree.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperTotals {
     balance: PaperBalance,
     tellers: Vec<PaperTeller>,
@@ -289,22 +271,21 @@ struct PaperScan {
 }
 
 /// A sealed tally sheet.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PaperSealed)]
+#[response(as = PaperSealed)]
 struct SealedSheet {
     /// The hexadecimal SHA-256 of `paper.json`, as recorded in the public log.
     sheet: String,
 }
 
 /// The areas printed on the valid paper ballots.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperAreas {
     /// The area on each paper ballot in 0.01 m², in ascending order.
     areas: Vec<u64>,
 }
 
 /// The key for one teller's unfinished count.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperDraftKey {
     /// 32 random bytes in hexadecimal.
     key: String,
@@ -312,26 +293,18 @@ struct PaperDraftKey {
     /// colleague's. The default is `read_aloud`, and `independent` for a recount.
     method: CountMethod,
     /// Where you last said that your entries are stored.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     address: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     typist: Option<PaperTypist>,
 }
 
 /// A colleague who is typing ballots that are read aloud, or has submitted their totals.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperTypist {
     name: String,
     /// Where the colleague's entries are stored.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     address: Option<String>,
     /// The colleague's draft key, while totals that were submitted as `read_aloud` await your
     /// confirmation.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     key: Option<String>,
 }
 
@@ -347,8 +320,7 @@ impl From<drafts::Draft> for PaperDraftKey {
 }
 
 /// How and where a teller is typing the ballots.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct PaperDraft {
     method: CountMethod,
     /// The origin of the page that stores your entries. Omit it until there are any.
@@ -379,12 +351,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Shows the number of paper ballots in each state and the progress of the count, but never the
 /// totals. Canvassers have no access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers",
-    operation_id = "show",
-    responses((status = 200, description = "The paper ballots", body = Papers))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers")]
+#[operation_id = "show"]
+#[responds(200, "The paper ballots", Papers)]
 fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -406,11 +375,8 @@ fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// A client can use the list to check each area that is typed in. Only the poll's tellers may get
 /// it, during the paper count.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/areas",
-    responses((status = 200, description = "The areas", body = PaperAreas))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/areas")]
+#[responds(200, "The areas", PaperAreas)]
 fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -427,11 +393,8 @@ fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// in the audit log.
 ///
 /// The request is refused if every one of your `partners` has an obstacle.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/draft-key",
-    responses((status = 200, description = "The key", body = PaperDraftKey))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/draft-key")]
+#[responds(200, "The key", PaperDraftKey)]
 fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.write(Bytes::new(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
@@ -445,11 +408,8 @@ fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswe
 /// `POST …/papers/draft-key` reports this to you and your colleagues, so that a client can offer the
 /// same method and explain missing entries. Only the method sent with the totals reaches the tally
 /// sheet.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/draft",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/draft")]
+#[responds(204, "Recorded")]
 fn describe_draft(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -469,12 +429,9 @@ fn describe_draft(
 /// Totals are entered after voting ends, by number of voters and by area. If the two tellers'
 /// totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
-    operation_id = "tally",
-    responses((status = 200, description = "Entered", body = Papers))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/tally")]
+#[operation_id = "tally"]
+#[responds(200, "Entered", Papers)]
 fn submit_totals(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -504,12 +461,9 @@ fn submit_totals(
 /// Exact areas can reveal a home's choice, so tellers have access only until the result is final.
 /// Members have access only during a recount in which they have counted, or if the poll's figures
 /// are public. `GET …/papers` says whether you have access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
-    operation_id = "totals",
-    responses((status = 200, description = "The totals", body = PaperTotals))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/totals")]
+#[operation_id = "totals"]
+#[responds(200, "The totals", PaperTotals)]
 fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -528,11 +482,8 @@ fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// Get the tally sheet as a printable page.
 ///
 /// The page has spaces for both tellers' signatures. Access is limited as for `GET …/papers/totals`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/sheet")]
+#[responds(200, "HTML", "text/html")]
 fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
@@ -554,17 +505,10 @@ fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
 /// who counted may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-    operation_id = "keep_scan",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The scan"
-    ),
-    responses((status = 200, description = "The stored scan", body = PaperScan))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/papers/scan")]
+#[operation_id = "keep_scan"]
+#[accepts("The scan")]
+#[responds(200, "The stored scan", PaperScan)]
 async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
@@ -582,20 +526,8 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
 /// Download the scan of the tally sheet.
 ///
 /// The download is recorded in the audit log. Access is limited as for `GET …/papers/totals`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-    responses((
-        status = 200,
-        description = "The scan",
-        content(
-            (Vec<u8> = "image/jpeg"),
-            (Vec<u8> = "image/png"),
-            (Vec<u8> = "image/webp"),
-            (Vec<u8> = "application/pdf")
-        )
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/scan")]
+#[responds(200, "The scan", "image/jpeg", "image/png", "image/webp", "application/pdf")]
 async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -624,12 +556,9 @@ async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
 /// uploads the scan of the sheet. The other teller checks the scan and then calls this route.
 ///
 /// Sealing a recount signs the corrected result and restarts the objection period.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
-    operation_id = "seal",
-    responses((status = 200, description = "Sealed", body = SealedSheet))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/seal")]
+#[operation_id = "seal"]
+#[responds(200, "Sealed", SealedSheet)]
 fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -644,12 +573,9 @@ fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>
 /// Use this to change the counters once one or both have entered totals. Those totals are discarded,
 /// but the draft keys are kept. Anybody who may count can do this until the sheet is sealed. The
 /// reason is stored with the count.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
-    operation_id = "begin_anew",
-    responses((status = 200, description = "The paper ballots, to be counted again", body = Papers))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew")]
+#[operation_id = "begin_anew"]
+#[responds(200, "The paper ballots, to be counted again", Papers)]
 fn restart_count(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -18,8 +18,7 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct FormsQuery {
     /// Whether to print a signature list before each stairwell's ballots.
     #[serde(default)]
@@ -27,18 +26,15 @@ struct FormsQuery {
 }
 
 /// The layout that all paper ballots of a poll share.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PaperLayout {
     /// The number of A4 pages of one ballot. They are printed on one side only.
     pages: usize,
 }
 
 /// Get the number of pages of a paper ballot.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/layout",
-    responses((status = 200, description = "The layout", body = PaperLayout))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/layout")]
+#[responds(200, "The layout", PaperLayout)]
 fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
@@ -56,12 +52,9 @@ fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// on the envelope. The ballot below it shows only the questions and the area. A signed ballot keeps
 /// its label, and needs no envelope. If an owner asked for a postal ballot and staff have approved
 /// her, a cover sheet with her address comes first. Only the poll's tellers may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/forms",
-    operation_id = "forms",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/forms")]
+#[operation_id = "forms"]
+#[responds(200, "HTML", "text/html")]
 async fn print_forms(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -11,15 +11,14 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct HandOutQuery {
     /// One of the response's `buildings`. Defaults to the first.
     building: Option<String>,
 }
 
 /// The progress of the hand-out in one building.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandOuts {
     /// All of the caller's buildings in which paper ballots were issued.
     buildings: Vec<String>,
@@ -27,7 +26,7 @@ struct HandOuts {
 }
 
 /// A stairwell in which paper ballots were issued.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandOutStairwell {
     building: String,
     /// Empty if the building has no stairwells.
@@ -37,7 +36,7 @@ struct HandOutStairwell {
 }
 
 /// A voter who was issued a paper ballot.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandOutFlat {
     /// The voter's number on the roll.
     number: i64,
@@ -48,7 +47,7 @@ struct HandOutFlat {
 }
 
 /// A confirmed signature list.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandOutList {
     /// The number by which the delivery register cites the list.
     number: usize,
@@ -77,8 +76,7 @@ impl HandOutList {
 }
 
 /// A stairwell whose paper ballots were handed out.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewHandOut {
     #[schema(max_length = 40)]
     building: String,
@@ -119,11 +117,8 @@ fn group_by_stairwell(addressees: Vec<Addressee>, wanted: Option<&String>) -> Ha
 /// Show which of a building's paper ballots have been handed out.
 ///
 /// Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",
-    responses((status = 200, description = "The building's stairwells", body = HandOuts))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs")]
+#[responds(200, "The building's stairwells", HandOuts)]
 fn show_hand_outs(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -156,11 +151,8 @@ fn show_hand_outs(
 /// out. Upload a photo of the signed list to the returned `folder`. Whoever records a hand-out
 /// cannot receive those envelopes. A list that is added after voting ends goes into the filing, but
 /// the result still discloses its ballots as unrecorded.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",
-    responses((status = 201, description = "Recorded", body = HandOutList))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs")]
+#[responds(201, "Recorded", HandOutList)]
 fn record_hand_out(
     call: StaffCall,
     path: PathParams<PollPath>,

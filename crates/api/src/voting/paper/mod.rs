@@ -30,8 +30,7 @@ use crate::list::{
 };
 
 /// A request for more paper ballots.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewPapers {
     /// The number of paper ballots. Each one has its own envelope.
     #[schema(minimum = 1, maximum = 500)]
@@ -39,16 +38,14 @@ struct NewPapers {
 }
 
 /// The serials for the envelopes.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PapersPrinted)]
+#[response(as = PapersPrinted)]
 struct PaperSerials {
     /// One serial for each envelope: `ABCD-EFGH`.
     serials: Vec<String>,
 }
 
 /// The recipients of paper ballots, given either as a list of voters or as a building.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewIssue {
     /// The voters who get a paper ballot.
     #[schema(max_items = 500)]
@@ -82,9 +79,7 @@ struct NewIssue {
 }
 
 /// A voter who gets a paper ballot.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = WantedPaper)]
+#[request(as = WantedPaper)]
 struct PaperRecipient {
     /// The voter's number on the roll.
     number: i64,
@@ -94,15 +89,13 @@ struct PaperRecipient {
 }
 
 /// Issued paper ballots.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PapersIssued)]
+#[response(as = PapersIssued)]
 struct IssuedPaperList {
     papers: Vec<IssuedPaperView>,
 }
 
 /// A paper ballot issued to a voter.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PaperIssued)]
+#[response(as = PaperIssued)]
 struct IssuedPaperView {
     /// The voter's number on the roll.
     number: i64,
@@ -125,18 +118,14 @@ impl From<IssuedPaper> for IssuedPaperView {
 }
 
 /// Identifies a paper ballot.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = ThePaper)]
+#[request(as = ThePaper)]
 struct PaperSerialBody {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
 }
 
 /// A returned envelope.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = PaperBack)]
+#[request(as = PaperBack)]
 struct ReturnedPaperBody {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
@@ -149,8 +138,7 @@ struct ReturnedPaperBody {
 }
 
 /// The outcome of recording a returned envelope.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PaperReceived)]
+#[response(as = PaperReceived)]
 struct ReceivedPaperView {
     /// The voter's number on the roll.
     number: i64,
@@ -161,8 +149,6 @@ struct ReceivedPaperView {
     /// envelope stays sealed).
     fate: PaperStatus,
     /// Why the paper ballot is not valid.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     because: Option<InvalidReason>,
     /// Whether the paper ballot is counted instead of the voter's electronic ballot.
     replaces_ballot: bool,
@@ -173,16 +159,10 @@ struct ReceivedPaperView {
     #[schema(required = false)]
     needs_attention: bool,
     /// True if an envelope from a box was already recorded during voting. It keeps its verdict.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     recorded_before: Option<bool>,
     /// How many envelopes have now been scanned from the box.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     scanned: Option<u32>,
     /// A warning that the flat's owner has changed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     owner_note: Option<BilingualText>,
 }
 
@@ -277,12 +257,9 @@ pub(crate) fn routes(router: &mut Router) {
 /// Create serials for more paper ballots.
 ///
 /// The serials are printed on the envelopes. Only tellers of the poll may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers",
-    operation_id = "print",
-    responses((status = 201, description = "Printed", body = PaperSerials))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers")]
+#[operation_id = "print"]
+#[responds(201, "Printed", PaperSerials)]
 fn create_papers(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -300,16 +277,9 @@ fn create_papers(
 ///
 /// Issues paper ballots to the listed voters or to everybody in a building. If no serials are
 /// given, the next unused ones are taken. Only tellers of the poll may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/issue",
-    operation_id = "issue",
-    responses((
-        status = 200,
-        description = "The issued ballots, with the details on their labels",
-        body = IssuedPaperList
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/issue")]
+#[operation_id = "issue"]
+#[responds(200, "The issued ballots, with the details on their labels", IssuedPaperList)]
 fn issue_papers(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -351,12 +321,9 @@ fn issue_papers(
 ///
 /// Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
 /// buildings.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
-    operation_id = "hand_over",
-    responses((status = 200, description = "The ballot and its voter", body = IssuedPaperView))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/hand-over")]
+#[operation_id = "hand_over"]
+#[responds(200, "The ballot and its voter", IssuedPaperView)]
 fn record_handover(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -378,16 +345,9 @@ fn record_handover(
 ///
 /// If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
 /// once, while voting is open, and only if the voter brings the envelope in person.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/return",
-    operation_id = "receive",
-    responses((
-        status = 200,
-        description = "What to do with the envelope",
-        body = ReceivedPaperView
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/return")]
+#[operation_id = "receive"]
+#[responds(200, "What to do with the envelope", ReceivedPaperView)]
 fn receive_paper(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -413,16 +373,9 @@ fn receive_paper(
 ///
 /// The paper ballots are listed in the order in which they were printed. Only tellers of the poll
 /// may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/list",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<PaperListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/list")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(ListPage<PaperListItem>))]
 fn list_papers(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -21,7 +21,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The envelopes that need a second look.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct EnvelopeReview {
     rejected: Vec<RejectedEnvelope>,
     doubles: Vec<DoubleReturn>,
@@ -33,13 +33,11 @@ struct EnvelopeReview {
 }
 
 /// An envelope that was looked up by its serial.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct FoundEnvelope {
     serial: String,
     address: Address,
     /// Missing if the envelope has not been recorded.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     fate: Option<PaperStatus>,
 }
 
@@ -50,7 +48,7 @@ impl From<Standing> for FoundEnvelope {
 }
 
 /// An envelope that counts, although a fault was found after it was recorded.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DisputedEnvelope {
     serial: String,
     address: Address,
@@ -60,8 +58,6 @@ struct DisputedEnvelope {
     /// Whether the caller found the fault, and is waiting for somebody else to confirm it.
     mine: bool,
     /// The number of the objection that publishes the dispute. Missing until two people agree.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     objection: Option<i64>,
 }
 
@@ -85,7 +81,7 @@ impl DisputedEnvelope {
 }
 
 /// An envelope that was recorded as void.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RejectedEnvelope {
     serial: String,
     /// The voter's number on the roll.
@@ -118,7 +114,7 @@ impl RejectedEnvelope {
 }
 
 /// A voter in whose name several valid envelopes came back.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DoubleReturn {
     /// The voter's number on the roll.
     number: i64,
@@ -131,13 +127,11 @@ struct DoubleReturn {
     /// Whether two people still have to choose. They need not if a replacement has won.
     #[schema(required = false)]
     unsettled: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     proposal: Option<EnvelopeChoice>,
 }
 
 /// One of a voter's valid envelopes.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DoubleEnvelope {
     serial: String,
     /// The name of the teller who issued the ballot.
@@ -150,7 +144,7 @@ struct DoubleEnvelope {
 }
 
 /// A choice of envelope that is waiting for a second person.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct EnvelopeChoice {
     serial: String,
     /// The name of the person who chose it.
@@ -195,8 +189,7 @@ impl DoubleReturn {
 
 /// An envelope with its new verdict. For a rejected envelope, that must be `sound`, `by_voter` or
 /// `by_agent`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewReversal {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
@@ -206,11 +199,8 @@ struct NewReversal {
 /// Show the rejected and disputed envelopes, and the voters with several valid ones.
 ///
 /// The poll's tellers and the chair may do this. The lists are empty once the log is closed.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/review",
-    responses((status = 200, description = "The envelopes, by voter", body = EnvelopeReview))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/review")]
+#[responds(200, "The envelopes, by voter", EnvelopeReview)]
 fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -240,11 +230,8 @@ fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 /// Look up an envelope's flat and verdict, for example after its scan was refused.
 ///
 /// The poll's tellers and the chair may do this. Nothing is recorded.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/look-up",
-    responses((status = 200, description = "The envelope", body = FoundEnvelope))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/look-up")]
+#[responds(200, "The envelope", FoundEnvelope)]
 fn look_up_envelope(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -266,15 +253,8 @@ fn look_up_envelope(
 /// A valid envelope is disputed once two people have sent the same fault. It still counts, but an
 /// upheld objection is published, which the result discloses. Before the second person agrees,
 /// `sound` drops the first one's finding.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/reversals",
-    responses((
-        status = 200,
-        description = "What to do with the envelope",
-        body = ReceivedPaperView
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/reversals")]
+#[responds(200, "What to do with the envelope", ReceivedPaperView)]
 fn reverse_rejection(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -293,11 +273,8 @@ fn reverse_rejection(
 ///
 /// The choice takes effect when two people have sent the same serial. The poll's tellers and the
 /// chair may do this until the log closes, except for whoever issued the replacement.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/papers/settlements",
-    responses((status = 204, description = "Recorded"))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/settlements")]
+#[responds(204, "Recorded")]
 fn choose_envelope(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -19,8 +19,7 @@ pub(super) const INVALID_REASON_LABELS: &[(&str, Text)] = &[
 ];
 
 /// An instruction for a teller, in Chinese and English.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SaidToTeller)]
+#[response(as = SaidToTeller)]
 pub(super) struct Instruction {
     /// The text in Chinese.
     zh: &'static str,

@@ -17,13 +17,10 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
 /// and members may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/contact",
-    operation_id = "set",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/contact")]
+#[operation_id = "set"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Changed", Poll, headers("ETag"))]
 fn set_contact(
     call: StaffCall,
     path: PathParams<PollPath>,

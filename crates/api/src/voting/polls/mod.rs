@@ -34,9 +34,7 @@ use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 
 /// A poll's texts and questions.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = PollInput)]
+#[request(as = PollInput)]
 struct PollBody {
     /// The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
     /// its convener. A new poll gets `owners_committee` during a committee's term,
@@ -212,8 +210,7 @@ impl From<PollBody> for polls::PollContent {
 }
 
 /// An entry in the list of polls.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PollInList)]
+#[response(as = PollInList)]
 struct PollListItem {
     id: String,
     /// The title, followed by the poll's scope if it covers only part of the community.
@@ -223,11 +220,9 @@ struct PollListItem {
     /// Whether the voting period passed without voting being opened. The state stays `announced`
     /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     never_began: bool,
     /// Whether the count has left every question undecided.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     decided_nothing: bool,
 }
 
@@ -284,16 +279,9 @@ fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: Timestamp) -> Page<Pol
 }
 
 /// List a community's polls.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<PollListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(Page<PollListItem>))]
 fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -313,17 +301,9 @@ fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 ///
 /// The poll uses the community's rule set and saved overrides. Only the chair and members may do
 /// this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls",
-    operation_id = "begin",
-    responses((
-        status = 201,
-        description = "A draft",
-        body = Poll,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls")]
+#[operation_id = "begin"]
+#[responds(201, "A draft", Poll, headers("Location", "ETag"))]
 fn create_poll(
     call: StaffCall,
     path: PathParams<CommunityPath>,
@@ -337,12 +317,9 @@ fn create_poll(
 }
 
 /// Get a poll.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}",
-    operation_id = "show",
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}")]
+#[operation_id = "show"]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| poll_reply(200, &polls::load(ctx, access, &path.poll)?))
 }
@@ -350,13 +327,10 @@ fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// Change a poll's texts and questions.
 ///
 /// This is possible until the meeting is announced. Only the chair and members may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}",
-    operation_id = "change",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}")]
+#[operation_id = "change"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Changed", Poll, headers("ETag"))]
 fn update_poll(
     call: StaffCall,
     path: PathParams<PollPath>,

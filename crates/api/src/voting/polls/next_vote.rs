@@ -13,7 +13,7 @@ use crate::voting::polls::PollBody;
 use crate::voting::polls::rules::CommunityRules;
 
 /// The settings that a new poll inherits from an earlier one.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Handover {
     /// The title of the earlier poll.
     title: String,
@@ -21,20 +21,14 @@ struct Handover {
     /// committee once that term has ended, and otherwise the earlier poll's convener.
     convener: Convener,
     /// Missing if the community has no roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     roll: Option<HandoverRoll>,
     rules: CommunityRules,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     contact: Option<PollContact>,
     /// Where notices are posted.
     notice_places: Vec<String>,
     /// The tellers and canvassers who are appointed again. Empty unless the caller is a chair.
     staff: Vec<HandoverStaff>,
     /// The suggested trustees. They still have to be appointed again and generate new keys.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     trustees: Option<HandoverTrustees>,
     /// Whether the earlier poll's personal data has been erased, including its contact, notices and
     /// appointments.
@@ -42,24 +36,20 @@ struct Handover {
 }
 
 /// The community's newest roll, compared with that of the earlier poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandoverRoll {
     /// The id of the newest version.
     version: String,
     /// The id of the version that the earlier poll used. Missing if it published none, or if that
     /// version was erased.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     since: Option<String>,
     /// The number of units that differ between the two versions.
     /// `…/roll/versions/{version}/changes?since=` lists them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     changed_units: Option<usize>,
 }
 
 /// A teller or canvasser.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandoverStaff {
     account: String,
     name: String,
@@ -67,7 +57,7 @@ struct HandoverStaff {
 }
 
 /// The trustees of the earlier poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct HandoverTrustees {
     names: Vec<String>,
     /// The number of trustees who were needed for the count.
@@ -136,11 +126,8 @@ fn load_last_poll(
 /// Get the settings that a new poll would inherit from this one.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/next",
-    responses((status = 200, description = "The inherited settings", body = Handover))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/next")]
+#[responds(200, "The inherited settings", Handover)]
 fn show_handover(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let last = load_last_poll(ctx, access, &path)?;
@@ -152,16 +139,8 @@ fn show_handover(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// The earlier poll may be in any state and does not change. Only the chair and members may do
 /// this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/next",
-    responses((
-        status = 201,
-        description = "A draft",
-        body = Poll,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/next")]
+#[responds(201, "A draft", Poll, headers("Location", "ETag"))]
 fn begin_next_vote(
     call: StaffCall,
     path: PathParams<PollPath>,

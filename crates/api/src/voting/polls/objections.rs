@@ -27,10 +27,9 @@ use crate::list::{
 };
 
 /// Path parameters of an objection.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct ObjectionPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The objection's number.
     #[param(value_type = i64, minimum = 1)]
@@ -45,8 +44,7 @@ impl ObjectionPath {
 }
 
 /// Query parameter that filters the list of objections.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct AnsweredQuery {
     /// Set to `true` to list only answered and withdrawn objections, or `false` to list only those
     /// awaiting an answer.
@@ -55,8 +53,7 @@ struct AnsweredQuery {
 
 /// An objection to be submitted. Without an owner token, `name`, `room` and `contact` are required,
 /// and the objector is not looked up on the roll. With a token, they are taken from the roll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewObjection {
     /// `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted
     /// but did not) or `result`.
@@ -83,15 +80,13 @@ struct NewObjection {
 }
 
 /// The reference number of a new objection. The answer will use this number.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ObjectionTaken)]
+#[response(as = ObjectionTaken)]
 struct CreatedObjection {
     number: i64,
 }
 
 /// The public view of an objection.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ObjectionShown)]
+#[response(as = ObjectionShown)]
 struct PublicObjection {
     number: i64,
     about: ObjectionTopic,
@@ -101,19 +96,14 @@ struct PublicObjection {
     /// The objector's masked name, for example `王**`.
     name: String,
     /// The answer. Missing until the objection is answered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     answer: Option<AnswerView>,
     /// When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
     /// anyway, this field is omitted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     withdrawn_at: Option<Rfc3339>,
 }
 
 /// An objection in the staff's list.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ObjectionListed)]
+#[response(as = ObjectionListed)]
 struct ObjectionListItem {
     #[serde(flatten)]
     shown: PublicObjection,
@@ -126,18 +116,13 @@ struct ObjectionListItem {
     version: i64,
     /// Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
     /// back, so it takes a ruling. Only the response to an answer includes this.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     miscount: Option<bool>,
     /// What the result is now waiting for, if anything. Only the response to an answer includes this.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     awaiting: Option<Awaited>,
 }
 
 /// The answer to an objection.
-#[derive(Serialize, ToSchema)]
-#[schema(as = AnswerShown)]
+#[response(as = AnswerShown)]
 struct AnswerView {
     decision: ObjectionDecision,
     /// A summary of the objection.
@@ -146,25 +131,20 @@ struct AnswerView {
     at: Rfc3339,
     /// How many people and how much area the objection could affect at most. Only for objections
     /// after the announcement.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     disputed: Option<DisputedVotes>,
 }
 
 /// The votes that an objection could affect.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct DisputedVotes {
     people: u64,
     /// Area in 0.01 m². It could identify a home, so only the chair and supervisors get it, on the
     /// staff routes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     area_centi_m2: Option<u64>,
 }
 
 /// The objector and the objection's text.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ObjectionLooked)]
+#[response(as = ObjectionLooked)]
 struct ObjectionDetails {
     name: String,
     room: String,
@@ -175,33 +155,29 @@ struct ObjectionDetails {
     /// unverified.
     signed_in: bool,
     /// The flat that the objection is about, if the objector gave one in addition to `room`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     flat: Option<Address>,
 }
 
 /// The ballots of the flat that an objection is about.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ObjectedFlat {
     /// The flat's voters. Empty if the flat is not on the poll's roll.
     voters: Vec<ObjectedVoter>,
 }
 
 /// A voter and the ballots cast in their name.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ObjectedVoter {
     voter: RollVoter,
     /// Oldest first.
     ballots: Vec<ObjectedBallot>,
     /// The signed proof of participation (参加证明). Present if the result is published and a ballot
     /// from this voter was counted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     extract: Option<String>,
 }
 
 /// When and how a ballot was cast. The choices on it remain secret.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ObjectedBallot {
     /// When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
     /// recorded its envelope.
@@ -235,8 +211,7 @@ impl From<VoterCasts> for ObjectedVoter {
 /// `disputed` votes. One to the result admits a miscount if paper ballots were counted and you
 /// dispute any votes, or answer `upheld` without `disputed`. After voting ends, a new answer can
 /// only add to them.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct NewAnswer {
     /// `upheld`, `partly` or `rejected`.
     #[schema(example = "upheld")]
@@ -262,9 +237,7 @@ struct NewAnswer {
 }
 
 /// One answer to several objections.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = CommonAnswer)]
+#[request(as = CommonAnswer)]
 struct BulkAnswerBody {
     /// The objections' numbers. Objections that are already answered are not changed.
     #[schema(min_items = 1, max_items = 1000)]
@@ -275,12 +248,10 @@ struct BulkAnswerBody {
 }
 
 /// The objections that were answered by this request.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct AnsweredObjections {
     numbers: Vec<i64>,
     /// What the result is now waiting for, if anything.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     awaiting: Option<Awaited>,
 }
 
@@ -295,9 +266,8 @@ impl From<NewAnswer> for objections::Answer {
 }
 
 /// A number of people and the total area that they own.
-#[derive(Clone, Copy, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Disputed)]
+#[request(as = Disputed)]
+#[derive(Clone, Copy)]
 struct DisputedWeight {
     #[schema(minimum = 0)]
     people: u64,
@@ -430,16 +400,9 @@ pub(super) fn routes(router: &mut Router) {
 /// List the objections to a poll.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/objections",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<ObjectionListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/objections")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(ListPage<ObjectionListItem>))]
 fn list_objections(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -459,12 +422,9 @@ fn list_objections(
 /// Get an objection's text and author.
 ///
 /// The access is recorded in the audit log. Only the chair, members and supervisors may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
-    operation_id = "look",
-    responses((status = 200, description = "The objection", body = ObjectionDetails))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look")]
+#[operation_id = "look"]
+#[responds(200, "The objection", ObjectionDetails)]
 fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -488,16 +448,9 @@ fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAn
 /// Returns the ballots for the objection's `flat`, or for its `room` if no flat was given. Only
 /// supervisors may do this, and the access is recorded in the audit log. Returns `404` if the
 /// objection is not about a ballot.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
-    operation_id = "look_at_ballots",
-    responses((
-        status = 200,
-        description = "The flat's voters and their ballots",
-        body = ObjectedFlat
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look")]
+#[operation_id = "look_at_ballots"]
+#[responds(200, "The flat's voters and their ballots", ObjectedFlat)]
 fn show_objected_ballots(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -514,20 +467,10 @@ fn show_objected_ballots(call: StaffCall, path: PathParams<ObjectionPath>) -> Pe
 /// Answer an objection or replace its answer.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
-    operation_id = "answer_one",
-    params(
-        ("If-Match" = String, Header, description = "The objection's version, in quotation marks")
-    ),
-    responses((
-        status = 200,
-        description = "Answered",
-        body = ObjectionListItem,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer")]
+#[operation_id = "answer_one"]
+#[header("If-Match", "The objection's version, in quotation marks")]
+#[responds(200, "Answered", ObjectionListItem, headers("ETag"))]
 fn answer_objection(
     call: StaffCall,
     path: PathParams<ObjectionPath>,
@@ -554,16 +497,9 @@ fn answer_objection(
 /// Give one answer to several objections.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/objection-answers",
-    operation_id = "answer_many",
-    responses((
-        status = 200,
-        description = "The newly answered objections",
-        body = AnsweredObjections
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/objection-answers")]
+#[operation_id = "answer_many"]
+#[responds(200, "The newly answered objections", AnsweredObjections)]
 fn answer_objections(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -580,17 +516,10 @@ fn answer_objections(
 }
 
 /// List a public poll's objections and their answers.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/objections",
-    tag = "public",
-    operation_id = "public_list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<PublicObjection>)
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/objections")]
+#[tag = "public"]
+#[operation_id = "public_list"]
+#[responds(200, "A page, oldest first", inline(Page<PublicObjection>))]
 fn list_public_objections(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -616,19 +545,11 @@ fn list_public_objections(
 ///
 /// The response does not reveal whether the person is on the roll. Repeating an unanswered
 /// objection returns its existing number.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/objections",
-    tag = "public",
-    operation_id = "raise",
-    params((
-        "Yepiao-Secret" = Option<String>,
-        Header,
-        nullable = false,
-        description = "An owner token, to object as a signed-in owner"
-    )),
-    responses((status = 201, description = "The objection's number", body = CreatedObjection))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/objections")]
+#[tag = "public"]
+#[operation_id = "raise"]
+#[optional_header("Yepiao-Secret", "An owner token, to object as a signed-in owner")]
+#[responds(201, "The objection's number", CreatedObjection)]
 async fn raise_objection(
     call: Call,
     path: PathParams<PublicPollPath>,

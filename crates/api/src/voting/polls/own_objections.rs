@@ -7,10 +7,9 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::own_statements::{NewAddition, OwnObjectionView};
 
 /// Path parameters of an objection to a public poll.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct PublicObjectionPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The objection's number.
     #[param(value_type = i64, minimum = 1)]
@@ -18,7 +17,7 @@ struct PublicObjectionPath {
 }
 
 /// An owner's objections to the community's polls.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct OwnObjections {
     /// Newest first.
     items: Vec<OwnObjectionView>,
@@ -35,16 +34,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Returns the latest 20 objections submitted with your owner token, and the latest 20 submitted
 /// with your name and phone number.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/owner/objections",
-    params(("Yepiao-Secret" = String, Header, description = "The owner token")),
-    responses((
-        status = 200,
-        description = "The objections, including their full text",
-        body = OwnObjections
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/owner/objections")]
+#[header("Yepiao-Secret", "The owner token")]
+#[responds(200, "The objections, including their full text", OwnObjections)]
 fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -64,12 +56,9 @@ fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 /// You can do either until the objection is answered. A withdrawn objection no longer blocks the
 /// poll. Objections about a ballot cannot be withdrawn. Returns `404` if the objection is not
 /// yours.
-#[utoipa::path(
-    post,
-    path = "/api/v1/public/polls/{poll}/objections/{objection}/additions",
-    params(("Yepiao-Secret" = String, Header, description = "The owner token")),
-    responses((status = 204, description = "Stored"))
-)]
+#[route(POST, "/api/v1/public/polls/{poll}/objections/{objection}/additions")]
+#[header("Yepiao-Secret", "The owner token")]
+#[responds(204, "Stored")]
 async fn add_to_objection(
     call: Call,
     path: PathParams<PublicObjectionPath>,

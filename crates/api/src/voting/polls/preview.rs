@@ -58,7 +58,7 @@ enum PreviewStepBody {
 }
 
 /// The result that a step would have.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct StepPreview {
     /// The poll's state after the step.
     state: Phase,
@@ -67,8 +67,6 @@ struct StepPreview {
     /// The notice as it would be drafted after the step.
     notice: Vec<NoticePart>,
     /// Present if the notice would be marked as entered on behalf of another organisation (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// The other notices that are posted together with it.
     companions: Vec<PreviewedNotice>,
@@ -78,21 +76,17 @@ struct StepPreview {
     /// dates are included too.
     warnings: Vec<StepWarning>,
     /// Present for the step `publish_result`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     disclosure: Option<ResultDisclosure>,
     /// The poll's schedule after the step.
     plan: Vec<PlanStage>,
 }
 
 /// A notice as it would be drafted after a step.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PreviewedNotice {
     kind: Kind,
     parts: Vec<NoticePart>,
     /// Present if the notice would be marked as entered on behalf of another organisation (代录).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
 }
 
@@ -113,17 +107,9 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only
 /// the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/preview",
-    operation_id = "preview_step",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((
-        status = 200,
-        description = "The outcome that the step would have",
-        body = StepPreview
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/preview")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "The outcome that the step would have", StepPreview)]
 fn preview_step(
     call: StaffCall,
     path: PathParams<PollPath>,

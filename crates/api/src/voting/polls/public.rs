@@ -21,8 +21,7 @@ use yepiao_store::voting::poll;
 use crate::voting::polls::{PollListItem, parse_cursor, steps, to_poll_page};
 
 /// An entry in the list of public polls across all communities.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PublicPollInList)]
+#[response(as = PublicPollInList)]
 struct PublicPollListItem {
     id: String,
     title: String,
@@ -46,16 +45,9 @@ pub(super) fn routes(router: &mut Router) {
 /// List the public polls of all communities.
 ///
 /// `q` searches community names and poll titles.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls",
-    operation_id = "list_polls",
-    responses((
-        status = 200,
-        description = "A page, newest first",
-        body = inline(Page<PublicPollListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/public/polls")]
+#[operation_id = "list_polls"]
+#[responds(200, "A page, newest first", inline(Page<PublicPollListItem>))]
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -86,16 +78,9 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
 }
 
 /// List a community's public polls.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/communities/{community}/polls",
-    operation_id = "list",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<PollListItem>)
-    ))
-)]
+#[route(GET, "/api/v1/public/communities/{community}/polls")]
+#[operation_id = "list"]
+#[responds(200, "A page, oldest first", inline(Page<PollListItem>))]
 fn list_polls(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -116,17 +101,9 @@ fn list_polls(
 /// Get a public poll.
 ///
 /// Returns its questions, rules and state, and any legal periods that were not observed.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}",
-    operation_id = "show",
-    responses((
-        status = 200,
-        description = "The poll",
-        body = PublicPoll,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}")]
+#[operation_id = "show"]
+#[responds(200, "The poll", PublicPoll, headers("ETag"))]
 fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.look_up(move |ctx| {
         let (mut poll, community) = polls::load_public(ctx, &path.poll)?;
@@ -158,16 +135,9 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 }
 
 /// List the steps that a poll has taken, with the reasons given.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/steps",
-    operation_id = "steps_taken",
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(Page<steps::StepView>)
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/steps")]
+#[operation_id = "steps_taken"]
+#[responds(200, "A page, oldest first", inline(Page<steps::StepView>))]
 fn list_steps(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -186,17 +156,9 @@ fn list_steps(
 ///
 /// It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the
 /// notice.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/package.json",
-    operation_id = "package",
-    responses((
-        status = 200,
-        description = "Canonical JSON",
-        body = Object,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/package.json")]
+#[operation_id = "package"]
+#[responds(200, "Canonical JSON", Object, headers("ETag"))]
 fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
@@ -208,13 +170,10 @@ fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnsw
 }
 
 /// The published roll (名册公示).
-#[derive(Serialize, ToSchema)]
-#[schema(as = RollHanging)]
+#[response(as = RollHanging)]
 struct PublicRoll {
     published_at: Rfc3339,
     /// When the publication ends. Missing if the rule set has no holiday calendar for that year.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     until: Option<Rfc3339>,
     /// SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
     /// object still has the digest of the list as it was first published.
@@ -226,8 +185,6 @@ struct PublicRoll {
     without_parking: Weights,
     /// What the whole community's roll had to match. Present if it began with registrations, unless
     /// the figures were replaced by ones that this poll's roll does not match.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     official_totals: Option<OfficialTotals>,
     /// The voters, in the order of the roll.
     voters: Page<RollVoter>,
@@ -237,12 +194,9 @@ struct PublicRoll {
 ///
 /// Corrections of individual units appear immediately and are marked. Returns `410` after the
 /// publication period.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/roll",
-    operation_id = "roll",
-    responses((status = 200, description = "A page", body = PublicRoll, headers(("ETag" = String))))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/roll")]
+#[operation_id = "roll"]
+#[responds(200, "A page", PublicRoll, headers("ETag"))]
 fn list_voters(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -287,11 +241,9 @@ fn list_voters(
 }
 
 /// The corrections of a published roll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RollCorrections {
     /// The total people and area after the corrections. Missing if there are no corrections.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     total: Option<Weights>,
     #[serde(flatten)]
     page: Page<RollChange>,
@@ -300,17 +252,9 @@ struct RollCorrections {
 /// List the units that were added, corrected or removed since the roll was published.
 ///
 /// This list stays public after the roll's publication period. Returns `410` once voting has ended.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/roll/corrections",
-    operation_id = "roll_corrections",
-    responses((
-        status = 200,
-        description = "A page, by building, stairwell and room",
-        body = RollCorrections,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/roll/corrections")]
+#[operation_id = "roll_corrections"]
+#[responds(200, "A page, by building, stairwell and room", RollCorrections, headers("ETag"))]
 fn list_corrections(
     call: Call,
     path: PathParams<PublicPollPath>,

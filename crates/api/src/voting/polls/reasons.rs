@@ -6,8 +6,8 @@ use yepiao_flows::voting::convening::polls::WaiverReasons;
 use yepiao_server::prelude::*;
 
 /// A reason for each legally required period that is shortened. All reasons are published.
-#[derive(Default, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
+#[derive(Default)]
 pub(super) struct OverrideReasons {
     /// The reason for shortening the publication period of the roll (名册公示期).
     #[schema(max_length = 1000)]

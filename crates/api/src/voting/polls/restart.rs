@@ -21,17 +21,9 @@ pub(super) fn routes(router: &mut Router) {
 /// If the result has been published, the draft contains only the undecided questions. It always
 /// gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
 /// `can_repeat` field tells you whether there are undecided questions that no later poll covers.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
-    operation_id = "begin_again",
-    responses((
-        status = 201,
-        description = "A draft",
-        body = Poll,
-        headers(("Location" = String), ("ETag" = String))
-    ))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/begin-again")]
+#[operation_id = "begin_again"]
+#[responds(201, "A draft", Poll, headers("Location", "ETag"))]
 fn restart_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;

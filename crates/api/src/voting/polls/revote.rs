@@ -17,12 +17,9 @@ pub(super) fn routes(router: &mut Router) {
 /// This is possible once a result with a tie for seats is published, if the rule set allows
 /// re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
 /// nominated. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/revote",
-    operation_id = "begin_revote",
-    responses((status = 201, description = "Started", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/revote")]
+#[operation_id = "begin_revote"]
+#[responds(201, "Started", Poll, headers("ETag"))]
 fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -37,12 +34,8 @@ fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// run-off starts as a draft with the options listed in the certificate's `run_off` field, which
 /// cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
 /// chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/run-off",
-    operation_id = "create_run_off",
-    responses((status = 201, description = "A draft", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/run-off")]
+#[responds(201, "A draft", Poll, headers("ETag"))]
 fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;

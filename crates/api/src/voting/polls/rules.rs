@@ -16,7 +16,7 @@ use yepiao_store::ids::Entity;
 use crate::voting::polls::lock_for_update;
 
 /// The rule set of a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct PollRules {
     /// The rule set's id, for example `jilin-changchun`.
     id: String,
@@ -29,7 +29,7 @@ struct PollRules {
 }
 
 /// A rule.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Rule {
     /// The rule's key, for example `roll_publish_days`.
     key: String,
@@ -45,9 +45,7 @@ struct Rule {
 }
 
 /// Values that override rules of the rule set.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Variants)]
+#[request(as = Variants)]
 struct RuleOverridesBody {
     /// The full list of rules that differ from the regional rule set. An empty list removes all
     /// overrides.
@@ -56,9 +54,7 @@ struct RuleOverridesBody {
 }
 
 /// An override of a rule's value.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Variant)]
+#[request(as = Variant)]
 struct RuleOverride {
     #[schema(max_length = 60, example = "roll_publish_days")]
     key: String,
@@ -97,8 +93,7 @@ impl From<RuleOverride> for Adjustment {
 }
 
 /// The community's overrides of its regional rule set, which apply to new polls.
-#[derive(Serialize, ToSchema)]
-#[schema(as = EstateRules)]
+#[response(as = EstateRules)]
 pub(super) struct CommunityRules {
     /// Whether the community has saved rules of its own.
     saved: bool,
@@ -109,7 +104,7 @@ pub(super) struct CommunityRules {
 }
 
 /// All rules of a new poll, with the community's overrides applied.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct EffectiveRules {
     /// The rule set's id, for example `jilin-changchun`.
     id: String,
@@ -177,17 +172,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the rules that the community has adopted.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/rules",
-    operation_id = "show_estate_rules",
-    responses((
-        status = 200,
-        description = "The saved changes",
-        body = CommunityRules,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/rules")]
+#[operation_id = "show_estate_rules"]
+#[responds(200, "The saved changes", CommunityRules, headers("ETag"))]
 fn show_community_rules(call: StaffCall) -> PendingAnswer {
     call.query(community_rules_reply)
 }
@@ -204,18 +191,10 @@ fn community_rules_reply(ctx: &mut Context<'_>, access: &CommunityAccess) -> Res
 /// The rules apply to new polls only, and have the same limits as a single poll's overrides. The
 /// `calendar` rule and any values that match the regional rule set are not saved. Only the chair
 /// may do this.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/rules",
-    operation_id = "save_estate_rules",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((
-        status = 200,
-        description = "Saved",
-        body = CommunityRules,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/communities/{community}/rules")]
+#[operation_id = "save_estate_rules"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Saved", CommunityRules, headers("ETag"))]
 fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -227,12 +206,9 @@ fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> Pendi
 }
 
 /// Get a poll's rules with their sources.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/rules",
-    operation_id = "rules_shown",
-    responses((status = 200, description = "The rules with their sources", body = PollRules))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/rules")]
+#[operation_id = "rules_shown"]
+#[responds(200, "The rules with their sources", PollRules)]
 fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         reply::json(200, &build_rules_view(&polls::load(ctx, access, &path.poll)?)?)
@@ -244,17 +220,9 @@ fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// Only the chair may do this, until the roll is published. An override of a statutory rule (basis
 /// `L`) must still obey the law. It can set a longer minimum period, an earlier deadline or a
 /// narrower limit, or add `follows_majority` as a second tally.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/rules",
-    params(("If-Match" = String, Header, description = "The poll's latest ETag")),
-    responses((
-        status = 200,
-        description = "The updated poll",
-        body = Poll,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/rules")]
+#[header("If-Match", "The poll's latest ETag")]
+#[responds(200, "The updated poll", Poll, headers("ETag"))]
 fn choose_rules(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -274,18 +242,10 @@ fn choose_rules(
 ///
 /// A poll that hires, renews or dismisses the property company accepts no photos, so its
 /// `identity_level` omits `photo` here, even if `rules.toml` lists it.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/rules",
-    tag = "public",
-    operation_id = "public_rules",
-    responses((
-        status = 200,
-        description = "The rules with their sources",
-        body = PollRules,
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/rules")]
+#[tag = "public"]
+#[operation_id = "public_rules"]
+#[responds(200, "The rules with their sources", PollRules, headers("ETag"))]
 fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
@@ -304,19 +264,10 @@ fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAns
 /// Download the exact bytes of `rules.toml`.
 ///
 /// Its SHA-256 is recorded in `package.json`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/rules.toml",
-    tag = "public",
-    operation_id = "rules_text",
-    responses((
-        status = 200,
-        description = "TOML",
-        body = String,
-        content_type = "application/toml",
-        headers(("ETag" = String))
-    ))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/rules.toml")]
+#[tag = "public"]
+#[operation_id = "rules_text"]
+#[responds(200, "TOML", "application/toml", headers("ETag"))]
 fn download_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;

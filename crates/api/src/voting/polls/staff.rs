@@ -7,21 +7,18 @@ use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_staff::Appointment;
 
 /// Path parameters of an account's role in a poll.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct StaffRolePath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The account's id.
-    #[param(value_type = String)]
     account: AccountId,
     /// `teller` or `canvasser`.
     role: String,
 }
 
 /// A teller or canvasser of a poll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PollServing)]
+#[response(as = PollServing)]
 struct PollStaffMember {
     /// The account's id.
     account: String,
@@ -43,16 +40,9 @@ pub(super) fn routes(router: &mut Router) {
 /// List the tellers (监票人、计票人) and canvassers (三长) of a poll.
 ///
 /// Canvassers may not use this endpoint.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/staff",
-    operation_id = "serving",
-    responses((
-        status = 200,
-        description = "A page, ordered by account and role",
-        body = inline(Page<PollStaffMember>)
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/staff")]
+#[operation_id = "serving"]
+#[responds(200, "A page, ordered by account and role", inline(Page<PollStaffMember>))]
 fn list_staff(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -85,12 +75,9 @@ fn list_staff(
 /// The person must be on the community's staff. Candidates of the poll and staff of the property
 /// company are refused. Only the chair may do this. After the count, she can only add tellers during
 /// a recount.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
-    operation_id = "name",
-    responses((status = 204, description = "Appointed, or already held the role"))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}")]
+#[operation_id = "name"]
+#[responds(204, "Appointed, or already held the role")]
 fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
@@ -102,12 +89,9 @@ fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAn
 /// Dismiss a teller or canvasser of a poll.
 ///
 /// Only the chair may do this.
-#[utoipa::path(
-    delete,
-    path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
-    operation_id = "dismiss",
-    responses((status = 204, description = "Removed"))
-)]
+#[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}")]
+#[operation_id = "dismiss"]
+#[responds(204, "Removed")]
 fn dismiss_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;

@@ -16,9 +16,7 @@ use crate::voting::polls::lock_for_update;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
 
 /// The request body for a step that is allowed only after a legally required period has ended.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = StepRequest)]
+#[request(as = StepRequest)]
 struct AdvanceBody {
     /// The reason for shortening a legal period. It is published. Without it, the step is refused
     /// until the period ends. To shorten several periods, give a reason for each in
@@ -36,18 +34,15 @@ impl From<AdvanceBody> for WaiverReasons {
 }
 
 /// The roll to be published.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Publication)]
+#[request(as = Publication)]
 struct PublishRollBody {
     /// The id of a version of the community's roll, from `GET …/roll/versions`.
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     roll_version: RollId,
 }
 
 /// The voting period.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Announcement {
     /// The start of voting. It must not be before the end of the notice period.
     #[schema(format = DateTime, example = "2027-03-20T01:00:00Z")]
@@ -70,9 +65,7 @@ struct Announcement {
 }
 
 /// A request to publish the result although some objections are unanswered.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = EarlyResult)]
+#[request(as = EarlyResult)]
 struct EarlyResultBody {
     /// The reason for publishing before all objections are answered. It is public.
     #[schema(min_length = 1, max_length = 1000)]
@@ -80,9 +73,7 @@ struct EarlyResultBody {
 }
 
 /// A request to move a poll back to an earlier state.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Back)]
+#[request(as = Back)]
 struct GoBackBody {
     to: EarlierState,
     /// The reason for returning to an earlier state. It is published.
@@ -100,8 +91,7 @@ enum EarlierState {
 }
 
 /// A request to cancel a poll.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 struct Cancellation {
     /// The reason for cancelling. It is published.
     #[schema(min_length = 1, max_length = 1000)]
@@ -109,8 +99,7 @@ struct Cancellation {
 }
 
 /// A step that a poll has taken.
-#[derive(Serialize, ToSchema)]
-#[schema(as = StepTaken)]
+#[response(as = StepTaken)]
 pub(super) struct StepView {
     at: Rfc3339,
     /// What the step did.
@@ -120,13 +109,9 @@ pub(super) struct StepView {
     /// The poll's round number after the step.
     round: i64,
     /// The reason for going back to an earlier state, or for cancelling.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<String>,
     /// The reason for shortening a legal period. If several were shortened, each has its own line
     /// with the period's Chinese name.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     override_reason: Option<String>,
 }
 
@@ -171,12 +156,9 @@ pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
 ///
 /// A corrected version replaces the earlier one and restarts the publication period. Only the chair
 /// may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-roll")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Published", Poll, headers("ETag"))]
 fn publish_roll(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -194,13 +176,10 @@ fn publish_roll(
 ///
 /// After this, the roll, the questions and the rules can no longer be changed. Only the chair may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/announce",
-    operation_id = "announce",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/announce")]
+#[operation_id = "announce"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn announce_meeting(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -232,12 +211,9 @@ fn announce_meeting(
 /// Open the nomination period (报名).
 ///
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/open-nomination")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn open_nomination(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -262,13 +238,9 @@ fn open_nomination(
 /// If the ballots of a paper-only poll were issued for boxes, this also works after the announced
 /// end. Voting is then recorded as having begun when the ballots could first be cast, and the poll
 /// becomes `closed`, so that its boxes can be counted.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/open",
-    operation_id = "open_voting",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/open")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn open_voting(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -286,12 +258,9 @@ fn open_voting(
 ///
 /// Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
 /// full publication period.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/go-back",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/go-back")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "The poll", Poll, headers("ETag"))]
 fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -311,13 +280,10 @@ fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) 
 /// Cancel a poll.
 ///
 /// This is possible until the poll is counted. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/cancel",
-    operation_id = "cancel",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/cancel")]
+#[operation_id = "cancel"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Cancelled", Poll, headers("ETag"))]
 fn cancel_poll(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -335,12 +301,9 @@ fn cancel_poll(
 ///
 /// This starts the objection period, after which the result becomes final automatically. The
 /// request is refused while an objection is unanswered. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-result")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Published", Poll, headers("ETag"))]
 fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
@@ -354,12 +317,9 @@ fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer 
 ///
 /// Works like `publish-result`, but also publishes the reason and the number of missing answers.
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Published", Poll, headers("ETag"))]
 fn publish_result_before_answers(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -378,12 +338,9 @@ fn publish_result_before_answers(
 /// This is needed if the rule set has no holiday calendar for the year, because the result then
 /// cannot become final automatically. If a reason is given, it can also make the result final
 /// early. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/make-final",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/make-final")]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Final", Poll, headers("ETag"))]
 fn make_final(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -400,13 +357,10 @@ fn make_final(
 /// Record that the result was filed with the authority (备案).
 ///
 /// Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/file",
-    operation_id = "file",
-    params(("If-Match" = String, Header, description = "The last ETag you received")),
-    responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String))))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/file")]
+#[operation_id = "file"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Filed", Poll, headers("ETag"))]
 fn file_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {

@@ -14,8 +14,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The result of the draw for one tie. Names are ordered by rank.
-#[derive(Serialize, ToSchema)]
-#[schema(as = TieSettled)]
+#[response(as = TieSettled)]
 struct TieOutcome {
     /// Candidates who get seats.
     seats: Vec<String>,
@@ -34,7 +33,7 @@ impl From<TieResult> for TieOutcome {
 /// A random draw between tied candidates. To verify it, run
 /// `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
 /// exactly as given here, and sort the hashes in ascending order.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct TieLot {
     /// The candidates who take part in the draw, one string for each.
     entrants: Vec<String>,
@@ -47,24 +46,14 @@ struct TieLot {
     announcement: String,
     /// The index of the `notice` log entry that contains the SHA-256 of `announcement`.
     announced_index: i64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seed: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seeded_at: Option<Rfc3339>,
     /// The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of
     /// the canonical JSON (RFC 8785) of `{"announcement":…,"seed":…}`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     seeded_index: Option<i64>,
     /// The entrants in the drawn order; missing until the seed is entered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     order: Option<Vec<String>>,
     /// The result of each tie, in order of rank. Missing until the seed is entered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     settled: Option<Vec<TieOutcome>>,
 }
 
@@ -93,11 +82,8 @@ impl From<TieDrawState> for TieLot {
 /// alternates is drawn under every rule set. The announcement is published at once and recorded in
 /// the log. A poll has only one such draw, unless a recount changes who is tied. Only the chair may
 /// do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/tie-lot",
-    responses((status = 201, description = "Announced", body = TieLot))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/tie-lot")]
+#[responds(201, "Announced", TieLot)]
 fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -112,11 +98,8 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 /// Enter the seed of the draw between tied candidates.
 ///
 /// The seed can be entered only once, and not before it can be known. Only the chair may do this.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed",
-    responses((status = 200, description = "Drawn", body = TieLot))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed")]
+#[responds(200, "Drawn", TieLot)]
 fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -126,13 +109,10 @@ fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) 
 }
 
 /// Get the random draw between tied candidates.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/tie-lot",
-    tag = "public",
-    operation_id = "public_lot",
-    responses((status = 200, description = "The draw", body = TieLot))
-)]
+#[route(GET, "/api/v1/public/polls/{poll}/tie-lot")]
+#[tag = "public"]
+#[operation_id = "public_lot"]
+#[responds(200, "The draw", TieLot)]
 fn show_lot(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let view = TieLot::from(ties::get_tie_draw(ctx, &path.poll)?);

@@ -19,8 +19,7 @@ use yepiao_store::voting::poll_step::StepAction;
 use crate::voting::polls::calls::{NextCall, list_calls};
 
 /// The query parameter for planning an early announcement.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
+#[query_params]
 struct TimelineQuery {
     /// Whether `plan` and `proposed_voting` assume that the chair announces the meeting today,
     /// instead of waiting until the current notice has been on display for its whole period. It
@@ -30,58 +29,43 @@ struct TimelineQuery {
 }
 
 /// The timeline of a poll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PollRoad)]
+#[response(as = PollRoad)]
 struct PollTimeline {
     /// The poll's state.
     state: Phase,
     /// All states that this poll passes through, in order.
     stops: Vec<TimelineMilestone>,
     /// The next step. Missing if no further step needs a decision by the preparatory group.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     next: Option<NextStep>,
     /// The calls that this state needs, in order. Any others are named in the blockers' hints.
     calls: Vec<NextCall>,
     /// The current turnout and the turnout required for a valid vote. Present only during voting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     voting: Option<VotingProgress>,
     /// The progress of the count. Present only after voting ends.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     counting: Option<CountingProgress>,
     /// The schedule: actual dates for past states, proposed dates for future ones. Empty for
     /// rehearsals and cancelled polls. Its `open` stage has the day on which voting is expected to
     /// start. `proposed_voting` and `expected_start` always name the same day.
     plan: Vec<PlanStage>,
     /// The voting dates to send to `announce`. They follow `plan`. Missing after the announcement.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     proposed_voting: Option<ProposedVoting>,
     /// Possible values for the opening's `extend_until`, in steps of one day. Present only while
     /// the poll is announced, and only if its rules allow an extension.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     extension_ends: Vec<String>,
     /// Whether voting failed to open at the announced time, or will not open automatically because
     /// the meeting notice was posted late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     start_delayed: bool,
     /// If the meeting notice was posted late, the first day after the notice period. The chair can
     /// open voting on that day.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     expected_start: Option<String>,
     /// Whether the published result has undecided questions that no later poll covers. Use
     /// `begin-again` to put them to a new vote.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     can_repeat: bool,
     /// The id of the later poll that repeats an undecided question from this one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     repeated_by: Option<String>,
     /// Non-blocking warnings, including those about overdue duties. Only the chair, members and
     /// supervisors can see them.
@@ -89,46 +73,37 @@ struct PollTimeline {
 }
 
 /// Voting dates that leave enough time to post the notice and to reach a turnout of two thirds.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ProposedVoting {
     opens: Rfc3339,
     closes: Rfc3339,
 }
 
 /// The turnout during voting.
-#[derive(Serialize, ToSchema)]
-#[schema(as = VotingNow)]
+#[response(as = VotingNow)]
 struct VotingProgress {
     took_part: PeopleAndArea,
     entitled: PeopleAndArea,
     /// The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.
     needed: PeopleAndArea,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     estimate: Option<TurnoutEstimate>,
     /// Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
     /// and for staff with a conflict of interest.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     area_is_rounded: bool,
     /// The latest time to which voting can be extended. Missing if extensions are not allowed or
     /// voting has already been extended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     extend_until: Option<Rfc3339>,
 }
 
 /// The progress of the count: paper ballots and trustees.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CountingNow)]
+#[response(as = CountingNow)]
 struct CountingProgress {
     /// Whether the paper ballots still have to be counted, or their tally sheet still has to be
     /// sealed.
     papers_open: bool,
     /// The deadline for entering envelopes from ballot boxes. Present only while the count waits
     /// for these envelopes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     entries_until: Option<Rfc3339>,
     /// How many trustees are needed.
     trustees_needed: usize,
@@ -139,19 +114,16 @@ struct CountingProgress {
 }
 
 /// A state on the timeline.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RoadStop)]
+#[response(as = RoadStop)]
 struct TimelineMilestone {
     state: Phase,
     name: BilingualText,
     /// When the poll reached this state. Missing if the state has not been reached yet.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reached_at: Option<Rfc3339>,
 }
 
 /// The poll's next step.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct NextStep {
     action: StepAction,
     /// Whether the step is possible now.
@@ -160,42 +132,28 @@ struct NextStep {
     blockers: Vec<Blocker>,
     /// The earliest time for the step if all open tasks are done now. Missing if it cannot be
     /// computed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     earliest: Option<Rfc3339>,
     /// The legal limit for the announcement's `opens`, if the meeting is announced at `earliest`.
     /// It leaves no time to post the notice, so announce the dates in `proposed_voting` instead.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     opens: Option<Rfc3339>,
     /// The legal limit for the announcement's `closes`, if voting starts at `opens`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     closes: Option<Rfc3339>,
     /// The id of the community's newest roll version. Present only if the next step is to publish
     /// the roll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     roll_version: Option<String>,
 }
 
 /// A condition that blocks the next step.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct Blocker {
     /// The error code that the step would return.
     code: &'static str,
     words: BilingualText,
     /// The calls that remove the blocker, for programmers. The step's error has the same `hint`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     hint: Option<BilingualText>,
     /// The legal period that blocks the step. This is also its key in `override_reasons`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     period: Option<LegalPeriod>,
     /// The time at which this condition stops blocking the step.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     until: Option<Rfc3339>,
     /// Whether the chair may override the blocker by giving a public reason.
     can_be_set_aside: bool,
@@ -244,16 +202,9 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the poll's timeline: its state, the calls to make next, and what blocks them.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/road",
-    operation_id = "road",
-    responses((
-        status = 200,
-        description = "The poll's steps with their times",
-        body = PollTimeline
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/road")]
+#[operation_id = "road"]
+#[responds(200, "The poll's steps with their times", PollTimeline)]
 fn show_next_steps(
     call: StaffCall,
     path: PathParams<PollPath>,

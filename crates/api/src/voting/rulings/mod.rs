@@ -10,10 +10,9 @@ use yepiao_flows::voting::results::rulings;
 use yepiao_server::prelude::*;
 
 /// Path parameters of a ruling.
-#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct RulingPath {
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The ruling's number.
     #[param(value_type = i64, minimum = 1)]
@@ -40,11 +39,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get a poll's rulings and the ones that you can make.
 ///
 /// The chair, members, supervisors, the poll's tellers and the operator may do this.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/rulings",
-    responses((status = 200, description = "The rulings", body = Rulings))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/rulings")]
+#[responds(200, "The rulings", Rulings)]
 fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
@@ -58,11 +54,8 @@ fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// An order with a scan stays until it is confirmed or withdrawn, and you can have five of them.
 /// Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
 /// operator takes part only in orders.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/rulings",
-    responses((status = 200, description = "The rulings, with your proposal", body = Rulings))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/rulings")]
+#[responds(200, "The rulings, with your proposal", Rulings)]
 fn propose_ruling(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -86,11 +79,8 @@ fn propose_ruling(
 ///
 /// An account counts as the same person as whoever last reset its password, or invited it after the
 /// meeting was announced.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm",
-    responses((status = 200, description = "The rulings after the confirmation", body = Rulings))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm")]
+#[responds(200, "The rulings after the confirmation", Rulings)]
 fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let mut poll = polls::lock(ctx, access, &path.poll)?;
@@ -104,11 +94,8 @@ fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswe
 ///
 /// You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
 /// dismiss somebody else's order.
-#[utoipa::path(
-    post,
-    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw",
-    responses((status = 200, description = "The remaining rulings", body = Rulings))
-)]
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw")]
+#[responds(200, "The remaining rulings", Rulings)]
 fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
@@ -122,16 +109,9 @@ fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnsw
 ///
 /// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
 /// the scan stays private. To replace the scan, propose the order again.
-#[utoipa::path(
-    put,
-    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
-    request_body(
-        content = Vec<u8>,
-        content_type = "application/octet-stream",
-        description = "The scan"
-    ),
-    responses((status = 200, description = "The rulings", body = Rulings))
-)]
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan")]
+#[accepts("The scan")]
+#[responds(200, "The rulings", Rulings)]
 async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
@@ -150,15 +130,8 @@ async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Pa
 /// Download the scan of an order.
 ///
 /// The download is recorded in the audit log.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
-    responses((
-        status = 200,
-        description = "The scan",
-        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
-    ))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan")]
+#[responds(200, "The scan", "image/jpeg", "application/pdf")]
 async fn download_order(call: StaffCall, path: PathParams<RulingPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;

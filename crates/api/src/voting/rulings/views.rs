@@ -6,8 +6,7 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 
 /// A proposed ruling. All its fields are published once it is confirmed.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[request]
 pub(super) struct NewRuling {
     /// `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
     /// annuls items that the disputed ballots could change. `publish` and `finalize` take a step
@@ -42,11 +41,9 @@ impl From<NewRuling> for rulings::Proposal {
 }
 
 /// A poll's rulings, and what you can do now.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct Rulings {
     /// What must happen before the result can become final.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     awaiting: Option<Awaited>,
     /// Whether a miscount was admitted that no ruling has settled.
     miscount: bool,
@@ -67,7 +64,7 @@ pub(super) struct Rulings {
 }
 
 /// A kind of ruling that you can propose now.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct RulingOption {
     kind: RulingKind,
     /// The positions of the items that can be annulled.
@@ -79,7 +76,7 @@ struct RulingOption {
 }
 
 /// A ruling that is waiting for a second person.
-#[derive(Serialize, ToSchema)]
+#[response]
 struct ProposedRuling {
     #[serde(flatten)]
     ruling: ResultRuling,
@@ -87,8 +84,6 @@ struct ProposedRuling {
     can_withdraw: bool,
     /// Whether the proposer still has to upload the order's scan.
     needs_scan: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     obstacle: Option<RulingObstacle>,
     /// The names of those who can confirm. If there is nobody, invite a supervisor with
     /// `yepiao admin invite`.

@@ -1,11 +1,11 @@
 //! Derives an operation's parameters and JSON body from its handler's arguments.
 
 use actix_web::web::{Path, Payload, Query};
+use utoipa::openapi::RefOr;
 use utoipa::openapi::path::{Operation, Parameter, ParameterIn};
-use utoipa::openapi::request_body::RequestBodyBuilder;
-use utoipa::openapi::{Content, Ref, RefOr, Required, Schema};
 use utoipa::{IntoParams, ToSchema};
 
+use super::endpoint::{RequestBody, Schemas, reference};
 use crate::http::body::Body;
 use crate::http::call::{Call, StaffCall};
 use crate::http::paths::{OfficePath, PollPath};
@@ -14,14 +14,12 @@ use crate::http::paths::{OfficePath, PollPath};
 #[derive(Default)]
 pub struct Inputs {
     parameters: Vec<Parameter>,
-    /// The name of the body's schema.
-    body: Option<String>,
-    schemas: Vec<(String, RefOr<Schema>)>,
+    body: Option<RequestBody>,
 }
 
 impl Inputs {
     /// Adds them to an operation, in front of its declared headers.
-    pub(crate) fn add_to(&self, path: &str, operation: &mut Operation) {
+    pub(crate) fn add_to(&self, path: &str, operation: &mut Operation, schemas: &mut Schemas) {
         // The access check reads these itself, so most handlers do not ask for them.
         let mut parameters = PollPath::into_params(|| Some(ParameterIn::Path));
         parameters.extend(OfficePath::into_params(|| Some(ParameterIn::Path)));
@@ -35,15 +33,9 @@ impl Inputs {
             let all = operation.parameters.get_or_insert_default();
             all.splice(..0, parameters.into_iter().map(RefOr::T));
         }
-        if let Some(name) = &self.body {
-            let content = Content::new(Some(Ref::from_schema_name(name)));
-            let body = RequestBodyBuilder::new().content("application/json", content);
-            operation.request_body = Some(body.required(Some(Required::True)).build().into());
+        if let Some(body) = self.body {
+            operation.request_body = Some(body.describe(schemas).build().into());
         }
-    }
-
-    pub(crate) fn into_schemas(self) -> Vec<(String, RefOr<Schema>)> {
-        self.schemas
     }
 }
 
@@ -71,9 +63,7 @@ impl<T: IntoParams> Argument for Query<T> {
 
 impl<T: ToSchema, const MAX: usize> Argument for Body<T, MAX> {
     fn describe(inputs: &mut Inputs) {
-        inputs.body = Some(T::name().into_owned());
-        inputs.schemas.push((T::name().into_owned(), T::schema()));
-        T::schemas(&mut inputs.schemas);
+        inputs.body = Some(RequestBody::Json(reference::<T>));
     }
 }
 

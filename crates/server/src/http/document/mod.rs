@@ -3,6 +3,7 @@
 mod arguments;
 mod credentials;
 mod election;
+pub mod endpoint;
 mod error_codes;
 mod errors;
 mod examples;
@@ -17,14 +18,14 @@ use actix_web::http::Method;
 use serde::Serialize;
 use utoipa::OpenApi;
 use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn};
-use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
+use utoipa::openapi::schema::{ObjectBuilder, Type};
 use utoipa::openapi::{
-    Content, ContentBuilder, OpenApi as Document, PathItem, Paths, RefOr, Required,
-    SecurityRequirement, Server,
+    OpenApi as Document, PathItem, RefOr, Required, SecurityRequirement, Server,
 };
 
 pub use self::arguments::{Argument, Inputs};
 pub(super) use self::election::includes as is_election_operation;
+use self::endpoint::{Endpoint, describe_file};
 use self::examples::Examples;
 pub use self::layout::to_readable_yaml;
 pub use self::specifications::SPECIFICATIONS;
@@ -101,12 +102,6 @@ fn first_tag(operation: &Operation) -> &str {
     operation.tags.iter().flatten().next().map_or("", String::as_str)
 }
 
-/// Prefixes a handler's operation ID with its tag, because handlers in different files can have the
-/// same name.
-pub(super) fn qualify_operation_id(operation: &Operation) -> Option<String> {
-    operation.operation_id.as_ref().map(|name| format!("{}_{name}", first_tag(operation)))
-}
-
 pub(super) fn parameters(operation: &Operation) -> impl Iterator<Item = &Parameter> {
     operation.parameters.iter().flatten().filter_map(|parameter| match parameter {
         RefOr::T(parameter) => Some(parameter),
@@ -141,60 +136,35 @@ fn header_param(name: &str, description: &str) -> Parameter {
         .build()
 }
 
-/// Describes file bodies as binary strings. By default, utoipa describes them as arrays of numbers.
-fn describe_file_bodies(operation: &mut Operation) {
-    let mark_as_binary = |(media, content): (&String, &mut RefOr<Content>)| {
-        if media != "application/json"
-            && media != "application/problem+json"
-            && !media.starts_with("text/")
-        {
-            let file = ObjectBuilder::new()
-                .schema_type(Type::String)
-                .format(Some(SchemaFormat::KnownFormat(KnownFormat::Binary)));
-            *content = ContentBuilder::new().schema(Some(file)).build().into();
-        }
-    };
-
-    if let Some(RefOr::T(body)) = &mut operation.request_body {
-        body.content.iter_mut().for_each(mark_as_binary);
-    }
-    for response in operation.responses.responses.values_mut() {
-        if let RefOr::T(response) = response {
-            response.content.iter_mut().for_each(mark_as_binary);
-        }
-    }
-}
-
 /// Adds the spreadsheet response to lists that can be exported. Such lists are recognised by their
 /// `count` parameter.
 fn add_workbook_response(operation: &mut Operation) {
     let has_count = find_parameter(operation, "count").is_some();
     if has_count && let Some(RefOr::T(page)) = operation.responses.responses.get_mut("200") {
         page.description.push_str("; or all matching rows as `.xlsx`, if `Accept` asks for it");
-        page.content.insert(XLSX_MEDIA_TYPE.to_owned(), ContentBuilder::new().build().into());
+        page.content.insert(XLSX_MEDIA_TYPE.to_owned(), describe_file(XLSX_MEDIA_TYPE).into());
     }
 }
 
 /// Adds what a route's declaration says to its description. A public route has no `policy`.
-pub(super) fn describe_access(paths: &mut Paths, policy: Option<Policy>) {
-    for (path, item) in &mut paths.paths {
-        for (method, slot) in operation_slots(item) {
-            let Some(operation) = slot else { continue };
-            match policy {
-                Some(policy) => append_paragraph(operation, &policy.describe()),
-                None => operation.security = Some(vec![SecurityRequirement::default()]),
-            }
+pub(super) fn describe_access(
+    endpoint: &Endpoint,
+    operation: &mut Operation,
+    policy: Option<Policy>,
+) {
+    match policy {
+        Some(policy) => append_paragraph(operation, &policy.describe()),
+        None => operation.security = Some(vec![SecurityRequirement::default()]),
+    }
 
-            let is_stored = policy.map_or_else(
-                || stores_visitors_reply(path, operation),
-                |policy| !policy.is_dry_run,
-            );
-            if method == Method::POST && is_stored {
-                let text = "Repeating the request with the same key within a day returns the same reply and changes nothing.";
-                let key = RefOr::T(header_param("Idempotency-Key", text));
-                operation.parameters.get_or_insert_default().push(key);
-            }
-        }
+    let is_stored = policy.map_or_else(
+        || stores_visitors_reply(endpoint.path, operation),
+        |policy| !policy.is_dry_run,
+    );
+    if endpoint.method == Method::POST && is_stored {
+        let text = "Repeating the request with the same key within a day returns the same reply and changes nothing.";
+        let key = RefOr::T(header_param("Idempotency-Key", text));
+        operation.parameters.get_or_insert_default().push(key);
     }
 }
 
@@ -212,16 +182,6 @@ fn stores_visitors_reply(path: &str, operation: &Operation) -> bool {
     path.starts_with("/api/v1/public/") && has_json_body && !is_idempotent
 }
 
-/// Adds the parts that all operations have in common.
-fn add_common_parts(operation: &mut Operation) {
-    add_workbook_response(operation);
-    describe_file_bodies(operation);
-
-    operation.operation_id = qualify_operation_id(operation);
-    // A summary is shown on one line, even if its doc comment is wrapped.
-    operation.summary = operation.summary.take().map(|summary| summary.replace('\n', " "));
-}
-
 /// Adds the parts that all routes have in common.
 pub fn finish_document(mut document: Document) -> Result<Document, String> {
     credentials::add_schemes(&mut document);
@@ -234,7 +194,7 @@ pub fn finish_document(mut document: Document) -> Result<Document, String> {
     for item in document.paths.paths.values_mut() {
         for (_, slot) in operation_slots(item) {
             let Some(operation) = slot else { continue };
-            add_common_parts(operation);
+            add_workbook_response(operation);
             credentials::declare(operation, components);
             errors::declare(operation)?;
             examples.add_to(operation);

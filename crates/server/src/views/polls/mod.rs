@@ -17,6 +17,7 @@ use yepiao_election::rules::CalendarFault;
 use yepiao_election::strike::{Strike, StrikeCause};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls::{self, Contact};
+use yepiao_macros::response;
 use yepiao_store::Timestamp;
 
 use crate::http::reply;
@@ -26,8 +27,7 @@ use crate::views::meaning::ItemMeaning;
 use crate::{Result, Rfc3339};
 
 /// A human-readable text in Chinese and English.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Words)]
+#[response(as = Words)]
 pub struct BilingualText {
     zh: String,
     en: String,
@@ -46,23 +46,17 @@ impl From<Text<&str>> for BilingualText {
 }
 
 /// A published candidate.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Candidate {
     name: String,
     building: String,
     /// The candidate's age range, for example `60-69`.
     age_band: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     political_status: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     occupation: Option<String>,
     resume: String,
     plans: String,
     /// SHA-256 of the photo.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     photo: Option<String>,
 }
 
@@ -100,7 +94,6 @@ pub enum PollItem {
         #[schema(nullable = false)]
         amount: Option<u64>,
         #[serde(skip_serializing_if = "Vec::is_empty")]
-        #[schema(required = false)]
         annexes: Vec<Annex>,
         /// The item's effect.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -123,7 +116,6 @@ pub enum PollItem {
         /// with `offer_seed`.
         offers: Vec<Offer>,
         #[serde(skip_serializing_if = "Vec::is_empty")]
-        #[schema(required = false)]
         annexes: Vec<Annex>,
         /// The item's effect.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -181,8 +173,7 @@ pub fn candidate_view(candidate: &yepiao_election::package::Candidate) -> Candid
 }
 
 /// The rule set of a poll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RuleSetNamed)]
+#[response(as = RuleSetNamed)]
 struct RuleSetSummary {
     /// The rule set's id, for example `jilin-changchun`.
     id: String,
@@ -192,21 +183,17 @@ struct RuleSetSummary {
 }
 
 /// The published roll.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RollPublished)]
+#[response(as = RollPublished)]
 struct PublishedRoll {
     /// The salted digest of the whole roll. `opening.json` will contain this digest.
     digest: String,
     /// SHA-256 of the public list.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     masked_digest: Option<String>,
     published_at: Rfc3339,
 }
 
 /// The published candidates.
-#[derive(Serialize, ToSchema)]
-#[schema(as = CandidatesPublished)]
+#[response(as = CandidatesPublished)]
 struct PublishedCandidates {
     /// SHA-256 of the candidates' canonical JSON.
     digest: String,
@@ -214,8 +201,7 @@ struct PublishedCandidates {
 }
 
 /// The announced meeting.
-#[derive(Serialize, ToSchema)]
-#[schema(as = MeetingAnnounced)]
+#[response(as = MeetingAnnounced)]
 struct AnnouncedMeeting {
     /// SHA-256 of `package.json`.
     package: String,
@@ -226,8 +212,7 @@ struct AnnouncedMeeting {
 }
 
 /// A legal period that has begun.
-#[derive(Serialize, ToSchema)]
-#[schema(as = PeriodShown)]
+#[response(as = PeriodShown)]
 pub struct PeriodView {
     period: LegalPeriod,
     name: BilingualText,
@@ -235,12 +220,9 @@ pub struct PeriodView {
     /// The last day of the period, in local time. The whole day is included, except for
     /// `vote_window`, which ends at `ends`. Missing if the rule set has no holiday calendar for
     /// that year, or if the notice is not posted yet.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     last_day: Option<String>,
     /// When the period ends (exclusive).
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ends: Option<Rfc3339>,
     /// Whether the notice still has to be posted at some places. If so, the end of the period is
     /// not known yet.
@@ -249,20 +231,15 @@ pub struct PeriodView {
     /// so, its end could be delayed.
     lacks_photos: bool,
     /// The year for which the rule set has no holiday calendar, if there is one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lacks_holidays_of: Option<i16>,
 }
 
 /// A legal period that the chair overrode, with the reason.
-#[derive(Serialize, ToSchema)]
-#[schema(as = OverrideShown)]
+#[response(as = OverrideShown)]
 struct OverrideView {
     period: LegalPeriod,
     /// When the period would have ended. Missing if the rule set has no holiday calendar for that
     /// year.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     due: Option<Rfc3339>,
     at: Rfc3339,
     /// The chair's reason.
@@ -270,8 +247,7 @@ struct OverrideView {
 }
 
 /// A missed deadline.
-#[derive(Serialize, ToSchema)]
-#[schema(as = LateShown)]
+#[response(as = LateShown)]
 struct MissedDeadlineView {
     period: LegalPeriod,
     due: Rfc3339,
@@ -279,8 +255,7 @@ struct MissedDeadlineView {
 }
 
 /// A candidate who was removed from the election after the announcement.
-#[derive(Serialize, ToSchema)]
-#[schema(as = RemovedCandidate)]
+#[response(as = RemovedCandidate)]
 struct RemovedCandidateView {
     /// The candidate's zero-based position in the published order.
     candidate: usize,
@@ -288,15 +263,11 @@ struct RemovedCandidateView {
     name: String,
     /// Why the candidate was removed: `withdrew`, `ineligible` or `died`.
     cause: StrikeCause,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     reason: Option<String>,
     /// Who decided to remove the candidate. For a withdrawal, this is the candidate.
     authority: String,
     at: Rfc3339,
     /// The index of the log entry that records the removal's digest. Missing until voting begins.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     index: Option<i64>,
 }
 
@@ -316,7 +287,7 @@ impl From<&polls::RemovedCandidate> for RemovedCandidateView {
 }
 
 /// The public data of a poll.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct PollSummary {
     /// The poll's id: 22 Base58 characters. It is also used in links.
     pub id: String,
@@ -325,33 +296,23 @@ pub struct PollSummary {
     title: String,
     text: String,
     /// If this is a re-vote, the id of the poll that ended in a tie.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     revote_of: Option<String>,
     /// If this is a run-off, the id of the first round.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     follows: Option<String>,
     /// The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is
     /// public.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     run_off: Option<String>,
     /// The buildings and stairwells that the poll is limited to. Missing if the whole community
     /// votes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     #[serde(rename = "extent")]
     scope: Vec<ScopePart>,
     /// The attachments of the whole poll.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     annexes: Vec<Annex>,
     /// The seed used to shuffle the offers, which consists of the poll's id and the announcement
     /// time in milliseconds. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`.
     /// Missing before the announcement, or if there are no offers.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     offer_seed: Option<String>,
     /// The questions in ballot order. They cannot change after the announcement.
     items: Vec<PollItem>,
@@ -359,49 +320,33 @@ pub struct PollSummary {
     convener: Convener,
     /// The role that runs the poll on the convener's behalf (代录), if it does not represent the
     /// convener.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// The id of the poll from which this poll's settings were copied.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     began_from: Option<String>,
     state: Phase,
     state_name: BilingualText,
     /// Whether the count has left every question undecided. Such a poll becomes final too, but has
     /// nothing to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     decided_nothing: bool,
     /// Whether owners vote only on paper.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     paper_only: bool,
     /// `signed` if the paper ballots show the flat and the owner's signature (记名). Missing if they
     /// are secret.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     ballot: Option<BallotKind>,
     /// Whether local law requires each flat's choice to be posted from the signed ballots.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     posts_choices: bool,
     /// Whether staff can see which homes have taken part. They never see a secret choice.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     participation_visible: bool,
     /// The round number, starting at 1. It increases when the poll returns to an earlier state or a
     /// list is published again.
     round: u32,
     rules: RuleSetSummary,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     roll: Option<PublishedRoll>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     candidates: Option<PublishedCandidates>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     meeting: Option<AnnouncedMeeting>,
     /// Legal periods that have begun.
     periods: Vec<PeriodView>,
@@ -412,12 +357,8 @@ pub struct PollSummary {
     /// Candidates removed after the announcement. They stay on the ballot but get no seat.
     struck: Vec<RemovedCandidateView>,
     /// The reason why the poll was cancelled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     cancelled: Option<String>,
     /// The contact person whom owners can ask for help. Missing until it is set.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     contact: Option<PollContact>,
     created_at: Rfc3339,
 }
@@ -525,8 +466,7 @@ impl From<&polls::Poll> for PollSummary {
 }
 
 /// A warning about something that is allowed but should be checked before printing.
-#[derive(Serialize, ToSchema)]
-#[schema(as = WarningShown)]
+#[response(as = WarningShown)]
 pub struct WarningView {
     /// The kind of warning: `unreachable`, `fewer_than_seats` or `no_choice`.
     code: &'static str,
@@ -541,7 +481,7 @@ impl From<Warning> for WarningView {
 }
 
 /// A poll as shown to staff.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct Poll {
     #[serde(flatten)]
     summary: PollSummary,
@@ -565,7 +505,8 @@ impl From<&polls::Poll> for Poll {
 
 /// The preparatory group's contact details for owners. They are public: printed on slips and shown
 /// on the owners' page.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[response]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PollContact {
     /// The contact's name.
@@ -578,8 +519,8 @@ pub struct PollContact {
     #[schema(min_length = 1, max_length = 40, example = "社区服务站")]
     place: String,
     /// Opening hours.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(max_length = 40, nullable = false, example = "每天9点到17点")]
+    #[serde(default)]
+    #[schema(max_length = 40, example = "每天9点到17点")]
     hours: Option<String>,
     /// The locations of the ballot boxes.
     #[serde(default)]

@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use yepiao_election::log::loss::Loss;
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::convening::polls;
+use yepiao_macros::response;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 
@@ -14,7 +15,7 @@ use crate::views::polls::PollSummary;
 use crate::views::rolls::LateOwner;
 
 /// A poll as shown to visitors.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct PublicPoll {
     #[serde(flatten)]
     summary: PollSummary,
@@ -22,98 +23,72 @@ pub struct PublicPoll {
     community_name: String,
     /// Whether the poll belongs to a rehearsal. Its community then has no public page.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     rehearsal: bool,
     /// Whether the voting period ended before voting was opened. The state stays `announced` until
     /// the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     never_began: bool,
     /// Whether voting did not open at the announced time, or will not open automatically because
     /// the notice was posted late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     start_delayed: bool,
     /// If the notice was posted late, the day after the notice period ends. The chair can open
     /// voting on that day.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
+    #[schema(format = Date)]
     expected_start: Option<String>,
     /// The id of a later public poll that repeats this poll's undecided questions.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     repeated_by: Option<String>,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     roll_corrected: bool,
     /// The flats whose owner registered after the announcement and may vote. Missing if there are
     /// none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     late_owners: Vec<LateOwner>,
     /// How many in-person checks were made in the community from 180 days before the poll became
     /// public until the end of voting, including those that were replaced or revoked. Missing if the
     /// poll does not accept checks made in advance.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     identity_checks: Option<i64>,
     /// The number of voters whose verification codes go to a phone number that staff added or
     /// changed in the 90 days before the roll was frozen. Missing if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     changed_phones: Option<i64>,
     /// Entries that were lost when the log was restored from a backup. Anyone who voted in the lost
     /// period has to vote again.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     losses: Vec<LostEntries>,
     /// How many receipts for lost ballots were submitted. Missing if there are none.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     lost_receipts: Option<u64>,
     // This field has no doc comment, because one would make the generated schema both a string and
     // an object.
     #[schema(inline)]
     record_access: RecordAccess,
     /// The time until which the record is public. Missing until the poll is final or cancelled.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     record_public_until: Option<Rfc3339>,
     /// Lists every time the log was restored from a backup or a standby, even if no loss is known.
     /// Anyone who voted after `since` should check their ballot.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     restorations: Vec<LogRestoration>,
     /// The nomination deadline that was announced to owners. Present only in the states
     /// `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
     /// the candidates are published.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     nomination_ends: Option<Rfc3339>,
     /// Whether owners can request a new slip or a paper ballot. This is possible from when the
     /// slips are generated until voting ends.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     takes_requests: bool,
     /// Whether owners who are away can ask for their slip by SMS.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
     slip_by_sms: bool,
 }
 
 /// A restore of the public log from a backup or standby.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct LogRestoration {
     /// The number of entries in the restored log.
     entries: i64,
     /// The time of the last restored entry. Missing if the restored log was empty.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     since: Option<Rfc3339>,
     /// When the log was resumed; missing while it is paused.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     resumed_at: Option<Rfc3339>,
 }
 
@@ -127,15 +102,13 @@ enum RecordAccess {
 }
 
 /// Entries that were lost from the public log.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub struct LostEntries {
     /// The zero-based index of the entry that records the loss.
     index: u64,
     /// The number of lost entries.
     entries: u64,
     /// The time of the last entry before the loss. Missing if the whole log was lost.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
     since: Option<Rfc3339>,
 }
 

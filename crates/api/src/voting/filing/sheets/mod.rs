@@ -134,13 +134,11 @@ enum SheetName {
 }
 
 /// Path parameters of a sheet.
-#[derive(Clone, Deserialize, utoipa::IntoParams)]
+#[path_params]
 struct SheetPath {
     /// The community's id.
-    #[param(value_type = String)]
     community: CommunityId,
     /// The poll's id.
-    #[param(value_type = String)]
     poll: PollId,
     /// The sheet's name.
     #[param(inline)]
@@ -153,11 +151,8 @@ struct SheetPath {
 /// (汇总表). Only the preparatory group and supervisors can get the others. `summary` has the exact
 /// areas, so unless they are public, only the chair, supervisors and auditors can get it. `details`
 /// (明细表) and `members` (当选名单) have personal data, so the audit log records each access.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
-)]
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}")]
+#[responds(200, "HTML", "text/html")]
 async fn print_sheet(call: StaffCall, path: PathParams<SheetPath>) -> Answer {
     let (permission, build): (Permission, SheetBuilder) = match path.sheet {
         SheetName::Poster => return serve_poster(call, path).await,

@@ -15,7 +15,7 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_store::voting::poll_step::StepAction;
 
 /// A call that the poll needs.
-#[derive(Serialize, ToSchema)]
+#[response]
 pub(super) struct NextCall {
     #[schema(example = "POST")]
     method: &'static str,

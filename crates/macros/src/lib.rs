@@ -1,0 +1,54 @@
+//! The attributes that declare a route and its types. They apply the API's conventions, so that no
+//! handler has to repeat them.
+
+mod route;
+mod types;
+
+use proc_macro::TokenStream;
+use syn::{Error, parse_macro_input};
+
+/// Declares a handler's method and path, as in `#[route(GET, "/api/v1/me")]`. The first paragraph
+/// of its doc comment is the operation's summary, and the rest is the description.
+///
+/// These attributes can follow it:
+///
+/// | Attribute | Meaning |
+/// |---|---|
+/// | `#[responds(200, "Description", CONTENT, headers("ETag"))]` | A successful response. `CONTENT` is a JSON type, `inline(Type)`, or one or more media types. The content and the headers are optional. |
+/// | `#[header("If-Match", "Description")]` | A required request header. An integer type can follow. |
+/// | `#[optional_header("Range", "Description")]` | An optional request header |
+/// | `#[accepts("Description")]` | A body that is an uploaded file |
+/// | `#[accepts(Type)]` | A JSON body that the handler reads itself |
+/// | `#[operation_id = "list"]` | The operation's name, if it is not the handler's |
+/// | `#[tag = "polls"]` | The tag, if it is not the one in `add_routes!` |
+#[proc_macro_attribute]
+pub fn route(arguments: TokenStream, handler: TokenStream) -> TokenStream {
+    let expanded = route::expand(parse_macro_input!(arguments), parse_macro_input!(handler));
+    expanded.unwrap_or_else(Error::into_compile_error).into()
+}
+
+/// Declares a JSON request body, which rejects unknown fields. `#[request(as = Name)]` renames its
+/// schema.
+#[proc_macro_attribute]
+pub fn request(schema: TokenStream, item: TokenStream) -> TokenStream {
+    types::expand_request(&schema.into(), parse_macro_input!(item)).into()
+}
+
+/// Declares a JSON response, which omits a field that is `None`. `#[response(as = Name)]` renames
+/// its schema.
+#[proc_macro_attribute]
+pub fn response(schema: TokenStream, item: TokenStream) -> TokenStream {
+    types::expand_response(&schema.into(), parse_macro_input!(item)).into()
+}
+
+/// Declares the parameters in a route's path.
+#[proc_macro_attribute]
+pub fn path_params(_: TokenStream, item: TokenStream) -> TokenStream {
+    types::expand_path_params(parse_macro_input!(item)).into()
+}
+
+/// Declares the parameters in a route's query.
+#[proc_macro_attribute]
+pub fn query_params(_: TokenStream, item: TokenStream) -> TokenStream {
+    types::expand_query_params(parse_macro_input!(item)).into()
+}
