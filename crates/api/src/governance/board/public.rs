@@ -220,7 +220,7 @@ fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 ///
 /// The entry's `digest` is the SHA-256 of these bytes.
 #[route(GET, "/api/v1/public/communities/{community}/board/{entry}/frozen")]
-#[responds(200, "Canonical JSON (RFC 8785)", Object)]
+#[responds(200, "Canonical JSON (RFC 8785)", "application/json")]
 fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;

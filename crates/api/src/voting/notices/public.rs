@@ -78,7 +78,7 @@ async fn load_public_notice(
 /// Its digest is computed from these bytes.
 #[route(GET, "/api/v1/public/notices/{digest}/frozen")]
 #[operation_id = "notice_frozen"]
-#[responds(200, "Canonical JSON (RFC 8785)", Object)]
+#[responds(200, "Canonical JSON (RFC 8785)", "application/json")]
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
     let notice = load_public_notice(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("application/json").body(notice.row.text))

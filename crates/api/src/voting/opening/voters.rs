@@ -151,7 +151,7 @@ fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/export")]
 #[operation_id = "export"]
-#[responds(200, "voters.json", Object)]
+#[responds(200, "voters.json", "application/json")]
 fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {

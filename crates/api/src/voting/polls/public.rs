@@ -158,7 +158,7 @@ fn list_steps(
 /// notice.
 #[route(GET, "/api/v1/public/polls/{poll}/package.json")]
 #[operation_id = "package"]
-#[responds(200, "Canonical JSON", Object, headers("ETag"))]
+#[responds(200, "Canonical JSON", "application/json", headers("ETag"))]
 fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;

@@ -135,10 +135,14 @@ impl Success {
     }
 }
 
-/// The content of a body that is not JSON.
+/// The content of a body that no type describes.
 pub(super) fn describe_file(media_type: &str) -> Content {
-    let is_text = media_type.starts_with("text/");
-    let format = (!is_text).then_some(SchemaFormat::KnownFormat(KnownFormat::Binary));
+    let string = ObjectBuilder::new().schema_type(Type::String);
+    let schema = match media_type {
+        "application/json" => ObjectBuilder::new(),
+        _ if media_type.starts_with("text/") => string,
+        _ => string.format(Some(SchemaFormat::KnownFormat(KnownFormat::Binary))),
+    };
 
-    Content::new(Some(ObjectBuilder::new().schema_type(Type::String).format(format)))
+    Content::new(Some(schema))
 }
