@@ -1887,23 +1887,7 @@ paths:
                   items:
                     type: array
                     description: "The items, in the requested order."
-                    items:
-                      type: object
-                      description: An online form whose sender has not yet shown ID to a reviewer.
-                      required: [nomination, address, state]
-                      properties:
-                        address: {$ref: "#/components/schemas/Address", description: The flat as the sender entered it.}
-                        nomination: {$ref: "#/components/schemas/Nomination"}
-                        state:
-                          $ref: "#/components/schemas/FormState"
-                          description: |-
-                            The result of comparing the form with the roll.
-
-                            - `ready`: the name and flat are on the roll.
-                            - `bulk`: they are on the roll, but many forms came from the same IP address.
-                            - `unmatched`: they are not on the roll.
-                            - `duplicate`: this owner already has a nomination.
-                            - `dismissed`: a reviewer has dismissed the form.
+                    items: {$ref: "#/components/schemas/UncheckedForm"}
                   next:
                     type: string
                     description: "The `cursor` for the next page; use it with the same filter and order. Missing on the
@@ -4192,12 +4176,7 @@ components:
       description: The last ETag you received
       required: true
       schema: {type: string}
-    Range:
-      name: Range
-      in: header
-      description: A single range of bytes
-      required: false
-      schema: {type: [string, "null"]}
+    Range: {name: Range, in: header, description: A single range of bytes, required: false, schema: {type: string}}
     Yepiao-Secret:
       name: Yepiao-Secret
       in: header
@@ -7199,21 +7178,19 @@ components:
       required: [id, state, file_digest, begun_by, begun_at]
       properties:
         base:
-          type: [string, "null"]
+          type: string
           description: The newest version of the roll when the file was uploaded; missing if there was none.
         begun_at: {$ref: "#/components/schemas/DateTime"}
         begun_by: {type: string, description: The account that started the import.}
         file_digest: {type: string, description: SHA-256 of the file.}
         id: {type: string}
         preview:
-          oneOf:
-          - $ref: "#/components/schemas/ImportPreview"
-            description: The preview of the import's result. Missing once the import is completed or discarded.
-          - {type: "null"}
+          $ref: "#/components/schemas/ImportPreview"
+          description: The preview of the import's result. Missing once the import is completed or discarded.
         result:
           $ref: "#/components/schemas/TakenRoll"
           description: What the import changed. Present only in the response to rows that were sent with `take`.
-        roll: {type: [string, "null"], description: The roll version that was created from this import.}
+        roll: {type: string, description: The roll version that was created from this import.}
         state: {$ref: "#/components/schemas/ImportStatus"}
     RollOrigin: {type: string, enum: [import, amendment]}
     RollPublished:
@@ -7234,7 +7211,7 @@ components:
         required: [id, use, names]
         properties:
           area_centi_m2:
-            type: [integer, "null"]
+            type: integer
             format: int64
             description: The area in 0.01 m². Missing if the caller is a canvasser.
             minimum: 0
@@ -7346,11 +7323,7 @@ components:
       required: [name, columns]
       properties:
         columns: {type: array, items: {$ref: "#/components/schemas/SheetColumn"}}
-        heading_line:
-          type: [integer, "null"]
-          format: int32
-          description: The line with the column headings.
-          minimum: 0
+        heading_line: {type: integer, format: int32, description: The line with the column headings., minimum: 0}
         name: {type: string, description: The sheet's name; empty for text files.}
     SheetColumn:
       type: object
@@ -7358,7 +7331,7 @@ components:
       required: [letter, heading]
       properties:
         field:
-          type: [string, "null"]
+          type: string
           description: "The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if
             it was not recognised."
         heading: {type: string}
@@ -7739,6 +7712,23 @@ components:
         took_part:
           $ref: "#/components/schemas/Counted"
           description: "The recorded voters and the ticked ones, each counted once."
+    UncheckedForm:
+      type: object
+      description: An online form whose sender has not yet shown ID to a reviewer.
+      required: [nomination, address, state]
+      properties:
+        address: {$ref: "#/components/schemas/Address", description: The flat as the sender entered it.}
+        nomination: {$ref: "#/components/schemas/Nomination"}
+        state:
+          $ref: "#/components/schemas/FormState"
+          description: |-
+            The result of comparing the form with the roll.
+
+            - `ready`: the name and flat are on the roll.
+            - `bulk`: they are on the roll, but many forms came from the same IP address.
+            - `unmatched`: they are not on the roll.
+            - `duplicate`: this owner already has a nomination.
+            - `dismissed`: a reviewer has dismissed the form.
     Unit:
       type: object
       description: The address of a unit.

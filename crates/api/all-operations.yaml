@@ -95,48 +95,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A community.
-                      required:
-                      - id
-                      - name
-                      - address
-                      - rules
-                      - time_zone
-                      - created_at
-                      properties:
-                        address:
-                          type: string
-                        created_at:
-                          $ref: "#/components/schemas/DateTime"
-                        group_formed_on:
-                          type: string
-                          format: date
-                          description: The day on which the preparatory group was formed.
-                        id:
-                          type: string
-                        name:
-                          type: string
-                        office:
-                          type: string
-                          description: The id of its subdistrict office.
-                        rehearsal_of:
-                          type: string
-                          description: "For a rehearsal: the id of the real community. Missing otherwise."
-                        rules:
-                          type: string
-                          description: The local rule set.
-                        time_zone:
-                          type: string
-                          description: IANA name of the time zone.
-                        unsupported_place:
-                          type: string
-                          description: |-
-                            The community's place, if Yepiao had no rule set for it when it was chosen. If it has one
-                            now, change `rules` to it.
-                        wipe_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: When the rehearsal will be deleted.
+                      $ref: "#/components/schemas/Community"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -563,66 +522,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry of the audit log. Each entry contains the digest of the previous one.
-                      required:
-                      - seq
-                      - at
-                      - action
-                      - words
-                      - object
-                      - details
-                      - previous
-                      - digest
-                      properties:
-                        account:
-                          type:
-                          - string
-                          - "null"
-                          description: |-
-                            The account that performed the action. Missing for actions of the command line or the
-                            service itself.
-                        action:
-                          type: string
-                          description: The name of the action. Names that begin with `looked.` record access to personal data.
-                        address:
-                          $ref: "#/components/schemas/Address"
-                          description: The parts of `room`.
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                        details:
-                          type: object
-                          description: Details without personal data.
-                        digest:
-                          type: string
-                          description: SHA-256 of this entry.
-                        name:
-                          type: string
-                          description: The account's name. Present only if the request has `names=true`.
-                        nominee:
-                          type: string
-                          description: |-
-                            The nominee's masked name. Present only if the caller may see nominations and the
-                            nomination's form is not yet erased.
-                        object:
-                          type: string
-                          description: The id of the affected object.
-                        previous:
-                          type: string
-                          description: SHA-256 of the previous entry; empty for the first one.
-                        room:
-                          type: string
-                          description: |-
-                            The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
-                            owners, claims or nominations or changed a flat's phone number, and only if the caller may
-                            see that data.
-                        seq:
-                          type: integer
-                          format: int64
-                          description: The sequence number of the entry. Numbers start at 0 and have no gaps.
-                        words:
-                          $ref: "#/components/schemas/Words"
-                          description: A human-readable label of the action.
+                      $ref: "#/components/schemas/AuditEntry"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -702,63 +602,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: "An item on the notice board: either a board entry or a notice of one of the community's polls."
-                      required:
-                      - kind
-                      - state
-                      - title
-                      - poll_result
-                      - above_vote
-                      - digest
-                      - posted_at
-                      - corrected
-                      - typed_result
-                      properties:
-                        above_vote:
-                          type: boolean
-                          description: Whether the entry reports a final cost above the approved amount.
-                        corrected:
-                          type: boolean
-                          description: Whether a later correction replaces this item.
-                        correction:
-                          type: boolean
-                          description: Present and true if this entry corrects an earlier one, which often has the same title.
-                        digest:
-                          type: string
-                        id:
-                          type: string
-                          description: The entry's id. Missing for a poll's notice.
-                        kind:
-                          $ref: "#/components/schemas/BoardEntryKind"
-                        origin:
-                          $ref: "#/components/schemas/BoardOrigin"
-                          description: Who wrote the entry. Missing for a poll's notice.
-                        poll:
-                          type: string
-                          description: For a poll's notice, the poll's id. Missing until the poll has a public page.
-                        poll_result:
-                          type: boolean
-                          description: Whether this item announces or corrects a poll's result.
-                        poll_title:
-                          type: string
-                          description: For a poll's notice, the poll's title. Present with `poll`.
-                        posted_at:
-                          $ref: "#/components/schemas/DateTime"
-                        relayed_by:
-                          $ref: "#/components/schemas/Enterer"
-                          description: The role of the person who entered the item on behalf of another body (代录).
-                        signer:
-                          type: string
-                          description: The signing body. Present only for a manually written entry that has `relayed_by`.
-                        state:
-                          $ref: "#/components/schemas/BoardEntryState"
-                        title:
-                          type: string
-                          description: The title. Empty if the entry was taken down, unless the service generated it.
-                        typed_result:
-                          type: boolean
-                          description: Whether this is a manually written entry that resembles the result of a vote.
+                      $ref: "#/components/schemas/BoardLine"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -1332,50 +1176,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An owner registration, without personal data.
-                      required:
-                      - id
-                      - number
-                      - state
-                      - unit
-                      - basis
-                      - is_phone_change
-                      - created_at
-                      - version
-                      properties:
-                        basis:
-                          $ref: "#/components/schemas/ClaimBasis"
-                        created_at:
-                          $ref: "#/components/schemas/DateTime"
-                        decided_at:
-                          $ref: "#/components/schemas/DateTime"
-                        due_on:
-                          type: string
-                          format: date
-                          description: The deadline for the staff's reply. Present only for a pending phone number change.
-                        id:
-                          type: string
-                        is_phone_change:
-                          type: boolean
-                          description: Whether the request only changes the phone number.
-                        number:
-                          type: string
-                          description: The reference number that was given to the claimant.
-                        reason:
-                          $ref: "#/components/schemas/ClaimRejectionReason"
-                          description: The reason for a rejection.
-                        roll:
-                          type: string
-                          description: The version of the roll that contains the confirmed claim.
-                        state:
-                          $ref: "#/components/schemas/ClaimStatus"
-                        unit:
-                          $ref: "#/components/schemas/Unit"
-                        version:
-                          type: integer
-                          format: int64
-                          description: The current version. Put it in quotation marks when you send it in `If-Match`.
+                      $ref: "#/components/schemas/Claim"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -1989,20 +1790,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An account of an employee of the property company.
-                      required:
-                      - account
-                      - login
-                      - name
-                      properties:
-                        account:
-                          type: string
-                          description: The account's id.
-                        login:
-                          type: string
-                        name:
-                          type: string
+                      $ref: "#/components/schemas/CompanyStaffMember"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -2283,20 +2071,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An identity check and the owner who was checked.
-                      required:
-                      - unit
-                      - name
-                      - check
-                      properties:
-                        check:
-                          $ref: "#/components/schemas/AdvanceCheck"
-                        name:
-                          type: string
-                          description: The owner's masked name.
-                        unit:
-                          $ref: "#/components/schemas/Address"
+                      $ref: "#/components/schemas/CheckedOwner"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -2429,38 +2204,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the list of invitations.
-                      required:
-                      - id
-                      - role
-                      - buildings
-                      - expires_at
-                      - state
-                      properties:
-                        buildings:
-                          type: array
-                          items:
-                            type: string
-                        expires_at:
-                          $ref: "#/components/schemas/DateTime"
-                        id:
-                          type: string
-                        invited_by:
-                          type:
-                          - string
-                          - "null"
-                          description: The account that created the invitation. Missing if it was created on the command line.
-                        name:
-                          type: string
-                          description: The name of the invited person, if given.
-                        poll:
-                          type: string
-                          description: The poll to which an invited canvasser is appointed.
-                        role:
-                          $ref: "#/components/schemas/InvitedRole"
-                        state:
-                          $ref: "#/components/schemas/InvitationState"
+                      $ref: "#/components/schemas/Invitation"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -4420,39 +4164,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: The summary of a meeting of the owners' committee.
-                      required:
-                      - id
-                      - title
-                      - state
-                      - day
-                      - time
-                      - place
-                      - agenda
-                      properties:
-                        agenda:
-                          type: array
-                          items:
-                            type: string
-                        day:
-                          type: string
-                          format: date
-                        id:
-                          type: string
-                        place:
-                          type: string
-                        state:
-                          $ref: "#/components/schemas/MeetingState"
-                          description: |-
-                            `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
-                            are posted.
-                        time:
-                          type: string
-                          description: The start time, in the community's time zone.
-                          example: "19:00"
-                        title:
-                          type: string
+                      $ref: "#/components/schemas/MeetingSummary"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -5321,45 +5033,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An SMS message and its delivery state.
-                      required:
-                      - id
-                      - template
-                      - state
-                      - at
-                      - failures
-                      - created_at
-                      properties:
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: |-
-                            When the message reached this state. If the state is `waiting`, this is the earliest time of
-                            the next attempt.
-                        because:
-                          $ref: "#/components/schemas/MessageFailure"
-                          description: Why sending failed.
-                        created_at:
-                          $ref: "#/components/schemas/DateTime"
-                        failures:
-                          type: integer
-                          format: int64
-                          description: |-
-                            The number of failed attempts so far. It is meaningful only while the message is waiting or
-                            being sent.
-                        id:
-                          type: string
-                        recipient:
-                          type: string
-                          description: The recipient's id. Missing if the message is a one-time code.
-                        state:
-                          $ref: "#/components/schemas/MessageStatus"
-                          description: |-
-                            The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
-                            the carrier, `delivered` to the phone, or `failed`.
-                        template:
-                          $ref: "#/components/schemas/MessageTopic"
-                          description: The message's template, which shows what the message is about.
+                      $ref: "#/components/schemas/Message"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -5753,29 +5427,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the list of polls.
-                      required:
-                      - id
-                      - title
-                      - state
-                      properties:
-                        decided_nothing:
-                          type: boolean
-                          description: Whether the count has left every question undecided.
-                        id:
-                          type: string
-                        never_began:
-                          type: boolean
-                          description: |-
-                            Whether the voting period passed without voting being opened. The state stays `announced`
-                            until the poll is cancelled.
-                        state:
-                          $ref: "#/components/schemas/Phase"
-                          description: The poll's state.
-                        title:
-                          type: string
-                          description: The title, followed by the poll's scope if it covers only part of the community.
+                      $ref: "#/components/schemas/PollInList"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -8183,87 +7835,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A voter's home, with its state, slip and visits.
-                      required:
-                      - number
-                      - building
-                      - stair
-                      - room
-                      - name
-                      - other_flats
-                      - state
-                      - marks
-                      - delivery
-                      - visits
-                      properties:
-                        action:
-                          $ref: "#/components/schemas/HomeAction"
-                          description: Missing if there is nothing to do.
-                        building:
-                          type: string
-                        delivered_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: When the valid slip was handed over.
-                        deliverer:
-                          type: string
-                          description: The name of the person who delivered the slip.
-                        delivery:
-                          $ref: "#/components/schemas/SlipDeliveryState"
-                          description: The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
-                        is_owner_unknown:
-                          type: boolean
-                          description: |-
-                            Whether an unknown owner or an heir has to register before voting. If so, `name` is a
-                            placeholder.
-                        is_tick_locked:
-                          type: boolean
-                          description: Whether its tick cannot be removed, because voting has ended since it was entered.
-                        marks:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/HomeMark"
-                        name:
-                          type: string
-                          description: Masked name.
-                        number:
-                          type: integer
-                          format: int64
-                          description: The voter's number on the roll.
-                        other_flats:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/Address"
-                          description: Up to five of the voter's other flats, which share this ballot.
-                        registration:
-                          $ref: "#/components/schemas/HomeRegistration"
-                          description: Missing once the home has taken part.
-                        requests:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/DoorRequest"
-                          description: The owner's outstanding online requests. Voting does not close a request.
-                        room:
-                          type: string
-                          example: "501"
-                        serial:
-                          type: string
-                          description: The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
-                        slip:
-                          type: string
-                          description: The id of the voter's printed slip that is currently valid.
-                        stair:
-                          type: string
-                        state:
-                          $ref: "#/components/schemas/HomeState"
-                        visits:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/Visit"
-                          description: The visits, oldest first, without withdrawn ones.
-                        wish:
-                          $ref: "#/components/schemas/VisitOutcome"
-                          description: "`wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet."
+                      $ref: "#/components/schemas/VoterHome"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -8610,55 +8182,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: |-
-                        An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
-                        the scanned documents.
-                      required:
-                      - id
-                      - kind
-                      - state
-                      - number
-                      - room
-                      - address
-                      - owner
-                      - area
-                      - names
-                      - folder
-                      - recorded_at
-                      properties:
-                        address:
-                          $ref: "#/components/schemas/Address"
-                          description: The same flat as `room`, as a structured address.
-                        area:
-                          type: integer
-                          format: int64
-                          description: The voter's area in 0.01 m².
-                          minimum: 0
-                        authority:
-                          $ref: "#/components/schemas/ProxyAuthority"
-                        folder:
-                          type: string
-                          description: The folder that holds the authorisation's scans, at `…/documents/{folder}`.
-                        id:
-                          type: string
-                        kind:
-                          $ref: "#/components/schemas/MandateKind"
-                        names:
-                          type: string
-                          description: The name of the agent, or the names of the witnesses.
-                        number:
-                          type: integer
-                          format: int64
-                          description: The voter's number on the roll.
-                        owner:
-                          type: string
-                        recorded_at:
-                          $ref: "#/components/schemas/DateTime"
-                        room:
-                          type: string
-                        state:
-                          $ref: "#/components/schemas/MandateState"
+                      $ref: "#/components/schemas/MandateShown"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -9234,28 +8758,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An online form whose sender has not yet shown ID to a reviewer.
-                      required:
-                      - nomination
-                      - address
-                      - state
-                      properties:
-                        address:
-                          $ref: "#/components/schemas/Address"
-                          description: The flat as the sender entered it.
-                        nomination:
-                          $ref: "#/components/schemas/Nomination"
-                        state:
-                          $ref: "#/components/schemas/FormState"
-                          description: |-
-                            The result of comparing the form with the roll.
-
-                            - `ready`: the name and flat are on the roll.
-                            - `bulk`: they are on the roll, but many forms came from the same IP address.
-                            - `unmatched`: they are not on the roll.
-                            - `duplicate`: this owner already has a nomination.
-                            - `dismissed`: a reviewer has dismissed the form.
+                      $ref: "#/components/schemas/UncheckedForm"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -10303,28 +9806,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A notice in a list.
-                      required:
-                      - id
-                      - kind
-                      - title
-                      properties:
-                        delivery:
-                          type: boolean
-                          description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
-                        digest:
-                          type: string
-                          description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
-                        frozen_at:
-                          $ref: "#/components/schemas/DateTime"
-                        id:
-                          type: string
-                        kind:
-                          $ref: "#/components/schemas/NoticeKind"
-                          description: The kind of notice.
-                        title:
-                          type: string
+                      $ref: "#/components/schemas/NoticeInList"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -10946,33 +10428,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A record of whether a notice was posted at one place at one time.
-                      required:
-                      - id
-                      - place
-                      - seen
-                      - at
-                      - recorded_at
-                      - recorded_by
-                      - photo
-                      properties:
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                        id:
-                          type: string
-                        photo:
-                          type: string
-                          description: SHA-256 of the photo, hexadecimal.
-                        place:
-                          type: string
-                        recorded_at:
-                          $ref: "#/components/schemas/DateTime"
-                        recorded_by:
-                          type: string
-                          description: The account that created this record.
-                        seen:
-                          $ref: "#/components/schemas/PostingSeen"
+                      $ref: "#/components/schemas/Posting"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -11510,35 +10966,7 @@ paths:
                   items:
                     type: array
                     items:
-                      allOf:
-                      - $ref: "#/components/schemas/ObjectionShown"
-                      - type: object
-                        required:
-                        - late
-                        - added_to
-                        - version
-                        properties:
-                          added_to:
-                            type: boolean
-                            description: Whether the objection is unanswered and the objector has added to its text.
-                          awaiting:
-                            $ref: "#/components/schemas/Awaited"
-                            description: What the result is now waiting for, if anything. Only the response to an answer includes this.
-                          late:
-                            type: boolean
-                            description: |-
-                              Whether the objection came after the announcement. If so, the answer can name the voters
-                              whose votes are in doubt.
-                          miscount:
-                            type: boolean
-                            description: |-
-                              Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
-                              back, so it takes a ruling. Only the response to an answer includes this.
-                          version:
-                            type: integer
-                            format: int64
-                            description: The current version. Put it in quotation marks when you send it in `If-Match`.
-                      description: An objection in the staff's list.
+                      $ref: "#/components/schemas/ObjectionListed"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -13343,29 +12771,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A paper ballot and its state.
-                      required:
-                      - serial
-                      - state
-                      properties:
-                        address:
-                          $ref: "#/components/schemas/Address"
-                          description: The address in `room`, split into its components.
-                        because:
-                          $ref: "#/components/schemas/InvalidReason"
-                          description: Why the paper ballot is invalid.
-                        number:
-                          type: integer
-                          format: int64
-                          description: The voter's number on the roll.
-                        room:
-                          type: string
-                        serial:
-                          type: string
-                          description: "The serial on the envelope: `ABCD-EFGH`."
-                        state:
-                          $ref: "#/components/schemas/PaperState"
+                      $ref: "#/components/schemas/PaperListed"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -14714,9 +14120,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: A ZIP archive
@@ -16493,27 +15897,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A teller or canvasser of a poll.
-                      required:
-                      - account
-                      - name
-                      - role
-                      - named_by
-                      - named_at
-                      properties:
-                        account:
-                          type: string
-                          description: The account's id.
-                        name:
-                          type: string
-                        named_at:
-                          $ref: "#/components/schemas/DateTime"
-                        named_by:
-                          type: string
-                          description: The account that made the appointment.
-                        role:
-                          $ref: "#/components/schemas/Role"
+                      $ref: "#/components/schemas/PollServing"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -19323,33 +18707,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the list of imports.
-                      required:
-                      - id
-                      - state
-                      - begun_by
-                      - begun_at
-                      properties:
-                        begun_at:
-                          $ref: "#/components/schemas/DateTime"
-                        begun_by:
-                          type: string
-                          description: The account that started the import.
-                        ended_at:
-                          type:
-                          - string
-                          - "null"
-                          format: date-time
-                        id:
-                          type: string
-                        roll:
-                          type:
-                          - string
-                          - "null"
-                          description: The roll version that was created from this import.
-                        state:
-                          $ref: "#/components/schemas/ImportStatus"
+                      $ref: "#/components/schemas/ImportListed"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -20276,29 +19634,7 @@ paths:
                   items:
                     type: array
                     items:
-                      allOf:
-                      - $ref: "#/components/schemas/At"
-                      - type: object
-                        required:
-                        - column
-                        - from
-                        - to
-                        - code
-                        properties:
-                          code:
-                            type: string
-                            description: |-
-                              The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
-                              `owners_divided`, …
-                          column:
-                            type: string
-                          from:
-                            type: string
-                            description: The content in the file; names, ID numbers and phone numbers are masked.
-                          to:
-                            type: string
-                            description: The corrected content. It is masked in the same way as the original content.
-                      description: An automatic correction.
+                      $ref: "#/components/schemas/CorrectedCell"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -20400,50 +19736,7 @@ paths:
                   items:
                     type: array
                     items:
-                      allOf:
-                      - $ref: "#/components/schemas/At"
-                        description: The position of the first row that the decision applies to.
-                      - type: object
-                        required:
-                        - id
-                        - actions
-                        - rows
-                        - names
-                        - by
-                        - decided_at
-                        properties:
-                          actions:
-                            type: array
-                            items:
-                              $ref: "#/components/schemas/ActionMade"
-                            description: The actions that were applied to each row.
-                          by:
-                            type: string
-                            description: The account that made the decision.
-                          decided_at:
-                            $ref: "#/components/schemas/DateTime"
-                          id:
-                            type: string
-                            description: The decision's id, which is needed to undo it.
-                          names:
-                            type: array
-                            items:
-                              type: string
-                            description: |-
-                              The names of the owners in the first row, masked as in the list of rows. Empty if the row
-                              was left out.
-                          reason:
-                            type: string
-                          rows:
-                            type: integer
-                            description: Number of rows that the decision applies to.
-                            minimum: 0
-                          unit:
-                            oneOf:
-                            - $ref: "#/components/schemas/Address"
-                              description: The address of the first row's unit, if it is known.
-                            - type: "null"
-                      description: A decision, about one row or many.
+                      $ref: "#/components/schemas/DecisionMade"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -20736,35 +20029,7 @@ paths:
                   items:
                     type: array
                     items:
-                      allOf:
-                      - $ref: "#/components/schemas/At"
-                      - type: object
-                        required:
-                        - names
-                        - reasons
-                        - decisions
-                        properties:
-                          decisions:
-                            type: array
-                            items:
-                              $ref: "#/components/schemas/DecisionTaken"
-                            description: Decisions about the row.
-                          names:
-                            type: array
-                            items:
-                              type: string
-                            description: The owners' names. Names of natural persons are masked unless `names=true` is set.
-                          reasons:
-                            type: array
-                            items:
-                              $ref: "#/components/schemas/Reason"
-                            description: Why the row needs a decision.
-                          unit:
-                            oneOf:
-                            - $ref: "#/components/schemas/Address"
-                              description: The unit's address, if it is known.
-                            - type: "null"
-                      description: A row with its problems.
+                      $ref: "#/components/schemas/ImportRow"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -21307,33 +20572,7 @@ paths:
                   items:
                     type: array
                     items:
-                      allOf:
-                      - $ref: "#/components/schemas/Address"
-                      - type: object
-                        required:
-                        - id
-                        - use
-                        - names
-                        properties:
-                          area_centi_m2:
-                            type:
-                            - integer
-                            - "null"
-                            format: int64
-                            description: The area in 0.01 m². Missing if the caller is a canvasser.
-                            minimum: 0
-                          id:
-                            type: string
-                            description: The unit's id. It changes when anything about the unit changes.
-                          link:
-                            type: string
-                            description: The unit's stable path in the API, which survives a sale and an import.
-                          names:
-                            type: string
-                            description: Masked names of the right holders.
-                          use:
-                            $ref: "#/components/schemas/UnitUse"
-                      description: A unit.
+                      $ref: "#/components/schemas/RollUnit"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -21654,74 +20893,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A version of the roll.
-                      required:
-                      - id
-                      - number
-                      - origin
-                      - residential
-                      - shops
-                      - parking
-                      - storage
-                      - parking_counts
-                      - with_parking
-                      - without_parking
-                      - digest
-                      - masked_digest
-                      - made_by
-                      - made_at
-                      properties:
-                        digest:
-                          type:
-                          - string
-                          - "null"
-                          description: |-
-                            SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-                            before hashing. It can be `null` for an amendment that no poll has used, except when you get
-                            the version by its id.
-                        id:
-                          type: string
-                        made_at:
-                          $ref: "#/components/schemas/DateTime"
-                        made_by:
-                          type: string
-                          description: The account that created this version.
-                        masked_digest:
-                          type:
-                          - string
-                          - "null"
-                          description: SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is.
-                        number:
-                          type: integer
-                          format: int64
-                          description: Version number, from 1.
-                        origin:
-                          $ref: "#/components/schemas/RollOrigin"
-                        parking:
-                          type: integer
-                          format: int64
-                          minimum: 0
-                        parking_counts:
-                          type: boolean
-                          description: Whether the area of parking spaces is counted.
-                        residential:
-                          type: integer
-                          format: int64
-                          description: The number of residential units. The next three fields count the units with other uses.
-                          minimum: 0
-                        shops:
-                          type: integer
-                          format: int64
-                          minimum: 0
-                        storage:
-                          type: integer
-                          format: int64
-                          minimum: 0
-                        with_parking:
-                          $ref: "#/components/schemas/Weights"
-                        without_parking:
-                          $ref: "#/components/schemas/Weights"
+                      $ref: "#/components/schemas/RollVersion"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -21842,28 +21014,7 @@ paths:
                   items:
                     type: array
                     items:
-                      allOf:
-                      - $ref: "#/components/schemas/Address"
-                      - type: object
-                        required:
-                        - facets
-                        properties:
-                          after:
-                            oneOf:
-                            - $ref: "#/components/schemas/UnitShown"
-                              description: The unit after the change. Missing if the unit was removed.
-                            - type: "null"
-                          before:
-                            oneOf:
-                            - $ref: "#/components/schemas/UnitShown"
-                              description: The unit before the change. Missing if the unit was added.
-                            - type: "null"
-                          facets:
-                            type: array
-                            items:
-                              $ref: "#/components/schemas/RollFacet"
-                            description: The names of the unit's properties that changed.
-                      description: How a unit changed between two versions of the roll.
+                      $ref: "#/components/schemas/RollChange"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -21938,30 +21089,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: Two voters who share some right holders, but not all.
-                      required:
-                      - pair
-                      - voters
-                      - shared
-                      properties:
-                        decision:
-                          oneOf:
-                          - $ref: "#/components/schemas/OverlapDecision"
-                            description: The decision about this pair of voters. Missing until one is made.
-                          - type: "null"
-                        pair:
-                          type: string
-                          description: The id of this pair of voters. It is the same in every version that contains them.
-                        shared:
-                          type: array
-                          items:
-                            type: string
-                          description: Masked names of the shared right holders.
-                        voters:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/RollVoter"
+                      $ref: "#/components/schemas/Overlap"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -22252,35 +21380,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A voter as shown on the public roll.
-                      required:
-                      - number
-                      - name
-                      - area_centi_m2
-                      - units
-                      properties:
-                        area_centi_m2:
-                          type: integer
-                          format: int64
-                          minimum: 0
-                        is_owner_unknown:
-                          type: boolean
-                          description: |-
-                            Whether the owner is unknown and has to register before voting. If so, `name` is a
-                            placeholder.
-                        name:
-                          type: string
-                          description: The masked name, such as `王**`. Multiple names are joined with `、`.
-                        number:
-                          type: integer
-                          format: int32
-                          description: The voter's number on the roll, starting at 1. Voters are ordered by their first unit.
-                          minimum: 0
-                        units:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/RollVoterUnit"
+                      $ref: "#/components/schemas/RollVoter"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -22533,38 +21633,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A staff member's account with one of their roles.
-                      required:
-                      - account
-                      - login
-                      - name
-                      - role
-                      - buildings
-                      - property_staff
-                      - version
-                      properties:
-                        account:
-                          type: string
-                          description: The account's id.
-                        buildings:
-                          type: array
-                          items:
-                            type: string
-                          description: The buildings assigned to a canvasser.
-                        login:
-                          type: string
-                        name:
-                          type: string
-                        property_staff:
-                          type: boolean
-                          description: Whether the person works for the property management company.
-                        role:
-                          $ref: "#/components/schemas/Role"
-                        version:
-                          type: integer
-                          format: int64
-                          description: The current version. Put it in quotation marks when you send it in `If-Match`.
+                      $ref: "#/components/schemas/StaffMember"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -22881,42 +21950,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A take-down, without the text.
-                      required:
-                      - id
-                      - subject
-                      - subject_id
-                      - title
-                      - part
-                      - mark
-                      properties:
-                        erase_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: When the copy is erased, unless erasure is on hold. Missing if there is no copy.
-                        id:
-                          type: string
-                        kind:
-                          $ref: "#/components/schemas/BoardEntryKind"
-                          description: The kind of an entry.
-                        mark:
-                          $ref: "#/components/schemas/TakeDownMark"
-                        number:
-                          type: integer
-                          format: int64
-                          description: The number of an entry or an issue.
-                        part:
-                          type: integer
-                          format: int64
-                          description: The number of a comment, or the position of a reply. 0 for the subject itself.
-                        subject:
-                          $ref: "#/components/schemas/TakeDownSubject"
-                        subject_id:
-                          type: string
-                          description: The id of the entry, list, petition or issue.
-                        title:
-                          type: string
-                          description: The subject's public title or summary. Empty for an entry whose text was taken down.
+                      $ref: "#/components/schemas/TakeDownItem"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -23417,81 +22451,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: The term of a committee (一届业主委员会).
-                      required:
-                      - id
-                      - version
-                      - number
-                      - starts_on
-                      - ends_on
-                      - has_ended
-                      - unconfirmed
-                      - seats
-                      - members
-                      - events
-                      properties:
-                        annulled:
-                          type: boolean
-                          description: Present and true if the term has ended because its election was annulled.
-                        election_warning:
-                          $ref: "#/components/schemas/Words"
-                          description: |-
-                            A warning about the election that started the term: its result was partial, or the first
-                            assembly has not adopted its rules yet. Only the current term has one.
-                        ends_on:
-                          type: string
-                          format: date
-                          description: The last day of the term.
-                        events:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/TermEvent"
-                          description: The membership changes, oldest first.
-                        has_ended:
-                          type: boolean
-                        id:
-                          type: string
-                        members:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/TermMember"
-                          description: |-
-                            All members, former members and alternates. Alternates are in the order in which they fill
-                            vacancies.
-                        notice:
-                          type: string
-                          description: The id of the newest notice on the community's board that lists the members.
-                        number:
-                          type: integer
-                          format: int64
-                          description: |-
-                            The term's number among the terms recorded in this service. The current term has the highest
-                            number.
-                        outlook:
-                          $ref: "#/components/schemas/TermOutlook"
-                          description: Present only for the current term.
-                        poll:
-                          type: string
-                          description: |-
-                            The id of the poll that elected the committee. Missing if it was elected outside this
-                            service.
-                        seats:
-                          type: integer
-                          format: int32
-                          minimum: 0
-                        starts_on:
-                          type: string
-                          format: date
-                        unconfirmed:
-                          type: boolean
-                          description: |-
-                            Whether the committee itself entered this term, extended it or added a member, without
-                            confirmation from a supervisor (未经街道确认).
-                        version:
-                          type: integer
-                          format: int64
-                          description: The current version. Put it in quotation marks when you send it in `If-Match`.
+                      $ref: "#/components/schemas/Term"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -24247,28 +23207,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A webhook and the state of its deliveries.
-                      required:
-                      - id
-                      - origin
-                      - created_at
-                      - waiting
-                      properties:
-                        created_at:
-                          $ref: "#/components/schemas/DateTime"
-                        failure:
-                          $ref: "#/components/schemas/WebhookFailure"
-                          description: Missing unless the last attempt failed.
-                        id:
-                          type: string
-                        origin:
-                          type: string
-                          description: The URL's scheme, host and port. The rest is not shown, because it may hold a secret.
-                        waiting:
-                          type: integer
-                          format: int64
-                          description: The number of events that have not been delivered yet.
+                      $ref: "#/components/schemas/Webhook"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -25146,36 +24085,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the sign-in log.
-                      required:
-                      - id
-                      - at
-                      - event
-                      - current
-                      properties:
-                        address:
-                          type: string
-                          description: The network address.
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                        client:
-                          type: string
-                          description: The beginning of the client's `User-Agent`.
-                        current:
-                          type: boolean
-                          description: Whether this sign-in started the caller's current session.
-                        event:
-                          $ref: "#/components/schemas/SignInEvent"
-                          description: |-
-                            The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
-                            A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
-                            More kinds may be added later.
-                        id:
-                          type: string
-                        login:
-                          type: string
-                          description: The login name. Missing if it did not match any account.
+                      $ref: "#/components/schemas/SignInEntry"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -25233,41 +24143,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A valid token.
-                      required:
-                      - id
-                      - name
-                      - login
-                      - created_at
-                      properties:
-                        created_at:
-                          $ref: "#/components/schemas/DateTime"
-                        expires_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: Missing if the token never expires.
-                        id:
-                          type: string
-                        login:
-                          type: string
-                          description: The login of the account that owns the token.
-                        name:
-                          type: string
-                          description: The name of the API client that uses the token.
-                        read_only:
-                          type: boolean
-                          description: Whether the token is limited to the operations that accept read-only tokens.
-                        scopes:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/TokenScope"
-                          description: The parts of the API to which the token is limited. Missing if it has no such limit.
-                        sign_in_only:
-                          type: boolean
-                          description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
-                        used_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: When the token was last used, to within an hour. Missing if it has never been used.
+                      $ref: "#/components/schemas/ProgramToken"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -25514,25 +24390,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A subdistrict office 街道 or a district 区.
-                      required:
-                      - id
-                      - kind
-                      - name
-                      properties:
-                        address:
-                          type: string
-                          description: The address at which owners can visit the office.
-                        district:
-                          type: string
-                          description: The id of a subdistrict office's district.
-                        id:
-                          type: string
-                        kind:
-                          $ref: "#/components/schemas/OfficeKind"
-                        name:
-                          type: string
+                      $ref: "#/components/schemas/SupervisingOffice"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -25822,38 +24680,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the list of invitations.
-                      required:
-                      - id
-                      - role
-                      - buildings
-                      - expires_at
-                      - state
-                      properties:
-                        buildings:
-                          type: array
-                          items:
-                            type: string
-                        expires_at:
-                          $ref: "#/components/schemas/DateTime"
-                        id:
-                          type: string
-                        invited_by:
-                          type:
-                          - string
-                          - "null"
-                          description: The account that created the invitation. Missing if it was created on the command line.
-                        name:
-                          type: string
-                          description: The name of the invited person, if given.
-                        poll:
-                          type: string
-                          description: The poll to which an invited canvasser is appointed.
-                        role:
-                          $ref: "#/components/schemas/InvitedRole"
-                        state:
-                          $ref: "#/components/schemas/InvitationState"
+                      $ref: "#/components/schemas/Invitation"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -26049,96 +24876,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: The status of one community in an office's overview.
-                      required:
-                      - community
-                      - name
-                      - street
-                      - has_chair
-                      - chair_invited
-                      - has_petition
-                      - other_polls
-                      - polls
-                      - objections
-                      - overdue
-                      - tasks
-                      properties:
-                        chair:
-                          type: string
-                          description: |-
-                            The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
-                            their phone number and logs the access.
-                        chair_invited:
-                          type: boolean
-                          description: |-
-                            Whether a chair has a valid invitation but has not joined yet. False if the community has a
-                            chair.
-                        committee_problem:
-                          $ref: "#/components/schemas/CommitteeProblem"
-                          description: Why the committee cannot work normally, if so. The community then needs attention.
-                        community:
-                          type: string
-                          description: The community's id.
-                        has_chair:
-                          type: boolean
-                        has_petition:
-                          type: boolean
-                          description: Whether there is a submitted petition that the supervisors have not marked as handled.
-                        has_term_proposal:
-                          type: boolean
-                          description: Whether a committee change is awaiting a supervisor's confirmation. Missing if false.
-                        name:
-                          type: string
-                        next:
-                          $ref: "#/components/schemas/OverviewDate"
-                          description: The next deadline that is not overdue.
-                        objected_poll:
-                          type: string
-                          description: The id of the oldest active poll that has an unanswered objection.
-                        objections:
-                          type: integer
-                          format: int64
-                          description: The number of unanswered objections in the active polls.
-                        other_polls:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/OverviewPoll"
-                          description: "The other active polls: open polls first, then newest first."
-                        overdue:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/OverviewDate"
-                          description: The overdue deadlines, earliest first.
-                        owners:
-                          type: integer
-                          format: int64
-                          description: The number of owners on the newest roll. Missing if there is no roll.
-                          minimum: 0
-                        poll:
-                          $ref: "#/components/schemas/OverviewPoll"
-                          description: |-
-                            The poll that is open for voting, or else the newest active poll. A poll is active until it
-                            is filed or cancelled.
-                        polls:
-                          type: integer
-                          description: The number of active polls.
-                          minimum: 0
-                        street:
-                          type: string
-                          description: The name of the community's subdistrict office.
-                        tasks:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/EstateTask"
-                          description: |-
-                            The community's main tasks, most urgent first. They cover legal duties, anything that blocks
-                            a poll's opening or result, objections, issues, and a missing chair or roll. For the full
-                            list, use `GET /api/v1/communities/{community}/tasks`.
-                        term_ends_on:
-                          type: string
-                          format: date
-                          description: The last day of the committee's term. Missing if no committee is recorded.
+                      $ref: "#/components/schemas/OverviewRow"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -26210,20 +24948,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An office staff account.
-                      required:
-                      - account
-                      - login
-                      - name
-                      properties:
-                        account:
-                          type: string
-                          description: The account's id.
-                        login:
-                          type: string
-                        name:
-                          type: string
+                      $ref: "#/components/schemas/OfficeStaffMember"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -27041,19 +25766,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A community in the public list of communities.
-                      required:
-                      - id
-                      - name
-                      - address
-                      properties:
-                        address:
-                          type: string
-                        id:
-                          type: string
-                        name:
-                          type: string
+                      $ref: "#/components/schemas/CommunityInList"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -27147,63 +25860,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: "An item on the notice board: either a board entry or a notice of one of the community's polls."
-                      required:
-                      - kind
-                      - state
-                      - title
-                      - poll_result
-                      - above_vote
-                      - digest
-                      - posted_at
-                      - corrected
-                      - typed_result
-                      properties:
-                        above_vote:
-                          type: boolean
-                          description: Whether the entry reports a final cost above the approved amount.
-                        corrected:
-                          type: boolean
-                          description: Whether a later correction replaces this item.
-                        correction:
-                          type: boolean
-                          description: Present and true if this entry corrects an earlier one, which often has the same title.
-                        digest:
-                          type: string
-                        id:
-                          type: string
-                          description: The entry's id. Missing for a poll's notice.
-                        kind:
-                          $ref: "#/components/schemas/BoardEntryKind"
-                        origin:
-                          $ref: "#/components/schemas/BoardOrigin"
-                          description: Who wrote the entry. Missing for a poll's notice.
-                        poll:
-                          type: string
-                          description: For a poll's notice, the poll's id. Missing until the poll has a public page.
-                        poll_result:
-                          type: boolean
-                          description: Whether this item announces or corrects a poll's result.
-                        poll_title:
-                          type: string
-                          description: For a poll's notice, the poll's title. Present with `poll`.
-                        posted_at:
-                          $ref: "#/components/schemas/DateTime"
-                        relayed_by:
-                          $ref: "#/components/schemas/Enterer"
-                          description: The role of the person who entered the item on behalf of another body (代录).
-                        signer:
-                          type: string
-                          description: The signing body. Present only for a manually written entry that has `relayed_by`.
-                        state:
-                          $ref: "#/components/schemas/BoardEntryState"
-                        title:
-                          type: string
-                          description: The title. Empty if the entry was taken down, unless the service generated it.
-                        typed_result:
-                          type: boolean
-                          description: Whether this is a manually written entry that resembles the result of a vote.
+                      $ref: "#/components/schemas/BoardLine"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -27341,9 +25998,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: The file
@@ -28744,9 +27399,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: The file
@@ -30048,29 +28701,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the list of polls.
-                      required:
-                      - id
-                      - title
-                      - state
-                      properties:
-                        decided_nothing:
-                          type: boolean
-                          description: Whether the count has left every question undecided.
-                        id:
-                          type: string
-                        never_began:
-                          type: boolean
-                          description: |-
-                            Whether the voting period passed without voting being opened. The state stays `announced`
-                            until the poll is cancelled.
-                        state:
-                          $ref: "#/components/schemas/Phase"
-                          description: The poll's state.
-                        title:
-                          type: string
-                          description: The title, followed by the poll's scope if it covers only part of the community.
+                      $ref: "#/components/schemas/PollInList"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -30713,23 +29344,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the list of public polls across all communities.
-                      required:
-                      - id
-                      - title
-                      - state
-                      - community_name
-                      properties:
-                        community_name:
-                          type: string
-                        id:
-                          type: string
-                        state:
-                          $ref: "#/components/schemas/Phase"
-                          description: The poll's state.
-                        title:
-                          type: string
+                      $ref: "#/components/schemas/PublicPollInList"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -30868,9 +29483,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: The file
@@ -30931,9 +29544,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: An archive
@@ -32393,22 +31004,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry of the log.
-                      required:
-                      - index
-                      - hash
-                      properties:
-                        entry:
-                          type: string
-                          description: The entry's canonical JSON. Missing until voting has ended.
-                        hash:
-                          type: string
-                          description: The entry's hash in the Merkle tree.
-                        index:
-                          type: integer
-                          format: int64
-                          minimum: 0
+                      $ref: "#/components/schemas/Entry"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -33025,28 +31621,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A notice in a list.
-                      required:
-                      - id
-                      - kind
-                      - title
-                      properties:
-                        delivery:
-                          type: boolean
-                          description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
-                        digest:
-                          type: string
-                          description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
-                        frozen_at:
-                          $ref: "#/components/schemas/DateTime"
-                        id:
-                          type: string
-                        kind:
-                          $ref: "#/components/schemas/NoticeKind"
-                          description: The kind of notice.
-                        title:
-                          type: string
+                      $ref: "#/components/schemas/NoticeInList"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -33106,36 +31681,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: The public view of an objection.
-                      required:
-                      - number
-                      - about
-                      - state
-                      - at
-                      - name
-                      properties:
-                        about:
-                          $ref: "#/components/schemas/ObjectionTopic"
-                        answer:
-                          $ref: "#/components/schemas/AnswerShown"
-                          description: The answer. Missing until the objection is answered.
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                        name:
-                          type: string
-                          description: The objector's masked name, for example `王**`.
-                        number:
-                          type: integer
-                          format: int64
-                        state:
-                          $ref: "#/components/schemas/Phase"
-                          description: The poll's state when the objection was submitted.
-                        withdrawn_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: |-
-                            When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
-                            anyway, this field is omitted.
+                      $ref: "#/components/schemas/ObjectionShown"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -33540,9 +32086,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: An archive
@@ -33648,9 +32192,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: A ZIP archive
@@ -34366,34 +32908,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A step that a poll has taken.
-                      required:
-                      - at
-                      - action
-                      - state
-                      - round
-                      properties:
-                        action:
-                          $ref: "#/components/schemas/StepAction"
-                          description: What the step did.
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                        override_reason:
-                          type: string
-                          description: |-
-                            The reason for shortening a legal period. If several were shortened, each has its own line
-                            with the period's Chinese name.
-                        reason:
-                          type: string
-                          description: The reason for going back to an earlier state, or for cancelling.
-                        round:
-                          type: integer
-                          format: int64
-                          description: The poll's round number after the step.
-                        state:
-                          $ref: "#/components/schemas/Phase"
-                          description: The poll's state after the step.
+                      $ref: "#/components/schemas/StepTaken"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -34980,9 +33495,7 @@ paths:
         description: A single range of bytes
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
       responses:
         "200":
           description: A ZIP archive
@@ -35892,36 +34405,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: An entry in the sign-in log.
-                      required:
-                      - id
-                      - at
-                      - event
-                      - current
-                      properties:
-                        address:
-                          type: string
-                          description: The network address.
-                        at:
-                          $ref: "#/components/schemas/DateTime"
-                        client:
-                          type: string
-                          description: The beginning of the client's `User-Agent`.
-                        current:
-                          type: boolean
-                          description: Whether this sign-in started the caller's current session.
-                        event:
-                          $ref: "#/components/schemas/SignInEvent"
-                          description: |-
-                            The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
-                            A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
-                            More kinds may be added later.
-                        id:
-                          type: string
-                        login:
-                          type: string
-                          description: The login name. Missing if it did not match any account.
+                      $ref: "#/components/schemas/SignInEntry"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -36031,41 +34515,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: A valid token.
-                      required:
-                      - id
-                      - name
-                      - login
-                      - created_at
-                      properties:
-                        created_at:
-                          $ref: "#/components/schemas/DateTime"
-                        expires_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: Missing if the token never expires.
-                        id:
-                          type: string
-                        login:
-                          type: string
-                          description: The login of the account that owns the token.
-                        name:
-                          type: string
-                          description: The name of the API client that uses the token.
-                        read_only:
-                          type: boolean
-                          description: Whether the token is limited to the operations that accept read-only tokens.
-                        scopes:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/TokenScope"
-                          description: The parts of the API to which the token is limited. Missing if it has no such limit.
-                        sign_in_only:
-                          type: boolean
-                          description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
-                        used_at:
-                          $ref: "#/components/schemas/DateTime"
-                          description: When the token was last used, to within an hour. Missing if it has never been used.
+                      $ref: "#/components/schemas/ProgramToken"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -36197,45 +34647,7 @@ paths:
                   items:
                     type: array
                     items:
-                      type: object
-                      description: Resource usage for a community and its rehearsal, excluding petition messages.
-                      required:
-                      - id
-                      - name
-                      - sent_in_month
-                      - sent_today
-                      - sms_per_day
-                      - stored_bytes
-                      - quota_bytes
-                      - own_limits
-                      properties:
-                        id:
-                          type: string
-                          description: The community's id.
-                        name:
-                          type: string
-                        own_limits:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/LimitName"
-                          description: The limits that were set for this community alone.
-                        quota_bytes:
-                          type: integer
-                          format: int64
-                        sent_in_month:
-                          type: integer
-                          format: int64
-                        sent_today:
-                          type: integer
-                          format: int64
-                        sms_per_day:
-                          type: integer
-                          format: int64
-                          description: The community's daily limit.
-                        stored_bytes:
-                          type: integer
-                          format: int64
-                          description: The size of its files, photos and open imports.
+                      $ref: "#/components/schemas/CommunityUsageView"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -36516,14 +34928,10 @@ components:
         action:
           $ref: "#/components/schemas/ImportActionKind"
         code:
-          type:
-          - string
-          - "null"
+          type: string
           description: "For `confirm`: the problem that was dismissed."
         column:
-          type:
-          - string
-          - "null"
+          type: string
           description: The corrected column, for the action `fix`. The new text is not returned.
     AddedAuthenticator:
       type: object
@@ -36842,6 +35250,65 @@ components:
           example: K7P4-92XD
           maxLength: 64
       additionalProperties: false
+    AuditEntry:
+      type: object
+      description: An entry of the audit log. Each entry contains the digest of the previous one.
+      required:
+      - seq
+      - at
+      - action
+      - words
+      - object
+      - details
+      - previous
+      - digest
+      properties:
+        account:
+          type: string
+          description: |-
+            The account that performed the action. Missing for actions of the command line or the
+            service itself.
+        action:
+          type: string
+          description: The name of the action. Names that begin with `looked.` record access to personal data.
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The parts of `room`.
+        at:
+          $ref: "#/components/schemas/DateTime"
+        details:
+          type: object
+          description: Details without personal data.
+        digest:
+          type: string
+          description: SHA-256 of this entry.
+        name:
+          type: string
+          description: The account's name. Present only if the request has `names=true`.
+        nominee:
+          type: string
+          description: |-
+            The nominee's masked name. Present only if the caller may see nominations and the
+            nomination's form is not yet erased.
+        object:
+          type: string
+          description: The id of the affected object.
+        previous:
+          type: string
+          description: SHA-256 of the previous entry; empty for the first one.
+        room:
+          type: string
+          description: |-
+            The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
+            owners, claims or nominations or changed a flat's phone number, and only if the caller may
+            see that data.
+        seq:
+          type: integer
+          format: int64
+          description: The sequence number of the entry. Numbers start at 0 and have no gaps.
+        words:
+          $ref: "#/components/schemas/Words"
+          description: A human-readable label of the action.
     AuthenticatorRemoval:
       type: object
       description: The credentials needed to remove an authenticator app.
@@ -37263,6 +35730,64 @@ components:
           items:
             type: string
           description: The canonical JSON of each leaf that the checkpoint covers, oldest first.
+    BoardLine:
+      type: object
+      description: "An item on the notice board: either a board entry or a notice of one of the community's polls."
+      required:
+      - kind
+      - state
+      - title
+      - poll_result
+      - above_vote
+      - digest
+      - posted_at
+      - corrected
+      - typed_result
+      properties:
+        above_vote:
+          type: boolean
+          description: Whether the entry reports a final cost above the approved amount.
+        corrected:
+          type: boolean
+          description: Whether a later correction replaces this item.
+        correction:
+          type: boolean
+          description: Present and true if this entry corrects an earlier one, which often has the same title.
+        digest:
+          type: string
+        id:
+          type: string
+          description: The entry's id. Missing for a poll's notice.
+        kind:
+          $ref: "#/components/schemas/BoardEntryKind"
+        origin:
+          $ref: "#/components/schemas/BoardOrigin"
+          description: Who wrote the entry. Missing for a poll's notice.
+        poll:
+          type: string
+          description: For a poll's notice, the poll's id. Missing until the poll has a public page.
+        poll_result:
+          type: boolean
+          description: Whether this item announces or corrects a poll's result.
+        poll_title:
+          type: string
+          description: For a poll's notice, the poll's title. Present with `poll`.
+        posted_at:
+          $ref: "#/components/schemas/DateTime"
+        relayed_by:
+          $ref: "#/components/schemas/Enterer"
+          description: The role of the person who entered the item on behalf of another body (代录).
+        signer:
+          type: string
+          description: The signing body. Present only for a manually written entry that has `relayed_by`.
+        state:
+          $ref: "#/components/schemas/BoardEntryState"
+        title:
+          type: string
+          description: The title. Empty if the entry was taken down, unless the service generated it.
+        typed_result:
+          type: boolean
+          description: Whether this is a manually written entry that resembles the result of a vote.
     BoardOrigin:
       type: string
       enum:
@@ -38182,6 +36707,21 @@ components:
         poll:
           type: string
           description: The poll's id.
+    CheckedOwner:
+      type: object
+      description: An identity check and the owner who was checked.
+      required:
+      - unit
+      - name
+      - check
+      properties:
+        check:
+          $ref: "#/components/schemas/AdvanceCheck"
+        name:
+          type: string
+          description: The owner's masked name.
+        unit:
+          $ref: "#/components/schemas/Address"
     CheckedPasses:
       type: object
       description: A voting session, with the proofs that staff have approved this phone.
@@ -39008,6 +37548,20 @@ components:
         wipe_at:
           $ref: "#/components/schemas/DateTime"
           description: When the rehearsal will be deleted.
+    CommunityInList:
+      type: object
+      description: A community in the public list of communities.
+      required:
+      - id
+      - name
+      - address
+      properties:
+        address:
+          type: string
+        id:
+          type: string
+        name:
+          type: string
     CommunityInput:
       type: object
       description: A community's data.
@@ -39059,6 +37613,46 @@ components:
               Omit it to keep the current value, or send `null` to clear it.
           - type: "null"
       additionalProperties: false
+    CommunityUsageView:
+      type: object
+      description: Resource usage for a community and its rehearsal, excluding petition messages.
+      required:
+      - id
+      - name
+      - sent_in_month
+      - sent_today
+      - sms_per_day
+      - stored_bytes
+      - quota_bytes
+      - own_limits
+      properties:
+        id:
+          type: string
+          description: The community's id.
+        name:
+          type: string
+        own_limits:
+          type: array
+          items:
+            $ref: "#/components/schemas/LimitName"
+          description: The limits that were set for this community alone.
+        quota_bytes:
+          type: integer
+          format: int64
+        sent_in_month:
+          type: integer
+          format: int64
+        sent_today:
+          type: integer
+          format: int64
+        sms_per_day:
+          type: integer
+          format: int64
+          description: The community's daily limit.
+        stored_bytes:
+          type: integer
+          format: int64
+          description: The size of its files, photos and open imports.
     CommunityWork:
       type: object
       description: The caller's pending tasks in a community.
@@ -39134,6 +37728,21 @@ components:
       - renewal
       - hire
       - other
+    CompanyStaffMember:
+      type: object
+      description: An account of an employee of the property company.
+      required:
+      - account
+      - login
+      - name
+      properties:
+        account:
+          type: string
+          description: The account's id.
+        login:
+          type: string
+        name:
+          type: string
     Confirmation:
       type: object
       description: A request to confirm a claim. It also says how the roll changes.
@@ -39231,9 +37840,7 @@ components:
       description: A staff member's contact data.
       properties:
         phone:
-          type:
-          - string
-          - "null"
+          type: string
           description: The phone number. Missing if the person did not provide one.
     Convener:
       type: string
@@ -39244,6 +37851,30 @@ components:
       - management_board
       - residents_committee
       - street_office
+    CorrectedCell:
+      allOf:
+      - $ref: "#/components/schemas/At"
+      - type: object
+        required:
+        - column
+        - from
+        - to
+        - code
+        properties:
+          code:
+            type: string
+            description: |-
+              The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
+              `owners_divided`, …
+          column:
+            type: string
+          from:
+            type: string
+            description: The content in the file; names, ID numbers and phone numbers are masked.
+          to:
+            type: string
+            description: The corrected content. It is masked in the same way as the original content.
+      description: An automatic correction.
     CorrectionEffects:
       allOf:
       - $ref: "#/components/schemas/RollEffects"
@@ -39554,6 +38185,49 @@ components:
         id:
           type: string
           description: The decision's id, which is needed to undo it.
+    DecisionMade:
+      allOf:
+      - $ref: "#/components/schemas/At"
+        description: The position of the first row that the decision applies to.
+      - type: object
+        required:
+        - id
+        - actions
+        - rows
+        - names
+        - by
+        - decided_at
+        properties:
+          actions:
+            type: array
+            items:
+              $ref: "#/components/schemas/ActionMade"
+            description: The actions that were applied to each row.
+          by:
+            type: string
+            description: The account that made the decision.
+          decided_at:
+            $ref: "#/components/schemas/DateTime"
+          id:
+            type: string
+            description: The decision's id, which is needed to undo it.
+          names:
+            type: array
+            items:
+              type: string
+            description: |-
+              The names of the owners in the first row, masked as in the list of rows. Empty if the row
+              was left out.
+          reason:
+            type: string
+          rows:
+            type: integer
+            description: Number of rows that the decision applies to.
+            minimum: 0
+          unit:
+            $ref: "#/components/schemas/Address"
+            description: The address of the first row's unit, if it is known.
+      description: A decision, about one row or many.
     DecisionTaken:
       type: object
       description: A decision about a row.
@@ -39571,14 +38245,10 @@ components:
           type: string
           description: The account that made the decision.
         code:
-          type:
-          - string
-          - "null"
+          type: string
           description: "For `confirm`: the problem that was dismissed."
         column:
-          type:
-          - string
-          - "null"
+          type: string
           description: The corrected column, for the action `fix`. The new text is not returned.
         id:
           type: string
@@ -40292,6 +38962,23 @@ components:
       - staff
       - director
       - committee_member
+    Entry:
+      type: object
+      description: An entry of the log.
+      required:
+      - index
+      - hash
+      properties:
+        entry:
+          type: string
+          description: The entry's canonical JSON. Missing until voting has ended.
+        hash:
+          type: string
+          description: The entry's hash in the Merkle tree.
+        index:
+          type: integer
+          format: int64
+          minimum: 0
     EnvelopeChoice:
       type: object
       description: A choice of envelope that is waiting for a second person.
@@ -41701,9 +40388,7 @@ components:
           type: string
           description: The problem's code, the same as in a row's list of reasons.
         column:
-          type:
-          - string
-          - "null"
+          type: string
           description: The affected column, if exactly one is affected.
         example:
           $ref: "#/components/schemas/ImportRow"
@@ -41719,18 +40404,16 @@ components:
           description: The number of rows that have this problem.
           minimum: 0
         topic:
-          oneOf:
-          - $ref: "#/components/schemas/ImportTopic"
-            description: |-
-              Distinguishes problems that have the same code.
+          $ref: "#/components/schemas/ImportTopic"
+          description: |-
+            Distinguishes problems that have the same code.
 
-              - `outdated`: the file marks the rows as out of date, using the text in `word`.
-              - `odd_place`: the address does not look like a flat.
-              - `one_number`: several owners share one ID number.
-              - `number_twice`: one ID number appears with different names.
-              - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
-                picture.
-          - type: "null"
+            - `outdated`: the file marks the rows as out of date, using the text in `word`.
+            - `odd_place`: the address does not look like a flat.
+            - `one_number`: several owners share one ID number.
+            - `number_twice`: one ID number appears with different names.
+            - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
+              picture.
         word:
           type: string
           description: The text that all affected cells contain, such as `空置`. Missing if the cells differ.
@@ -41776,9 +40459,7 @@ components:
             description: Number of units that would be added to the roll.
             minimum: 0
           base:
-            type:
-            - string
-            - "null"
+            type: string
             description: The id of the newest roll version. Missing if there is none.
           changed:
             type: integer
@@ -41820,6 +40501,30 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SampledSheet"
+    ImportListed:
+      type: object
+      description: An entry in the list of imports.
+      required:
+      - id
+      - state
+      - begun_by
+      - begun_at
+      properties:
+        begun_at:
+          $ref: "#/components/schemas/DateTime"
+        begun_by:
+          type: string
+          description: The account that started the import.
+        ended_at:
+          type: string
+          format: date-time
+        id:
+          type: string
+        roll:
+          type: string
+          description: The roll version that was created from this import.
+        state:
+          $ref: "#/components/schemas/ImportStatus"
     ImportNote:
       type: object
       description: An assumption that the importer made about the file.
@@ -42059,10 +40764,8 @@ components:
               $ref: "#/components/schemas/Reason"
             description: Why the row needs a decision.
           unit:
-            oneOf:
-            - $ref: "#/components/schemas/Address"
-              description: The unit's address, if it is known.
-            - type: "null"
+            $ref: "#/components/schemas/Address"
+            description: The unit's address, if it is known.
       description: A row with its problems.
     ImportStatus:
       type: string
@@ -42153,6 +40856,37 @@ components:
       - replaced
       - voted_electronically
       - voted_on_paper
+    Invitation:
+      type: object
+      description: An entry in the list of invitations.
+      required:
+      - id
+      - role
+      - buildings
+      - expires_at
+      - state
+      properties:
+        buildings:
+          type: array
+          items:
+            type: string
+        expires_at:
+          $ref: "#/components/schemas/DateTime"
+        id:
+          type: string
+        invited_by:
+          type: string
+          description: The account that created the invitation. Missing if it was created on the command line.
+        name:
+          type: string
+          description: The name of the invited person, if given.
+        poll:
+          type: string
+          description: The poll to which an invited canvasser is appointed.
+        role:
+          $ref: "#/components/schemas/InvitedRole"
+        state:
+          $ref: "#/components/schemas/InvitationState"
     InvitationSecret:
       type: object
       description: Identifies a one-time link by its secret.
@@ -47448,6 +46182,29 @@ components:
             description: First and last day of the period that the notice is about.
           - type: "null"
       additionalProperties: false
+    NoticeInList:
+      type: object
+      description: A notice in a list.
+      required:
+      - id
+      - kind
+      - title
+      properties:
+        delivery:
+          type: boolean
+          description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
+        digest:
+          type: string
+          description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
+        frozen_at:
+          $ref: "#/components/schemas/DateTime"
+        id:
+          type: string
+        kind:
+          $ref: "#/components/schemas/NoticeKind"
+          description: The kind of notice.
+        title:
+          type: string
     NoticeKind:
       type: string
       enum:
@@ -47751,9 +46508,7 @@ components:
             minimum: 0
           description: The lines of the first eight of those questions.
         area_centi_m2:
-          type:
-          - integer
-          - "null"
+          type: integer
           format: int64
           description: The area to use for the flat, if its rows disagree.
           minimum: 0
@@ -47791,17 +46546,13 @@ components:
             type: string
           description: The people whom the answer is about.
         position:
-          type:
-          - integer
-          - "null"
+          type: integer
           description: |-
             The zero-based index of the owner (within the row) or the row (within the question) that the
             answer refers to.
           minimum: 0
         word:
-          type:
-          - string
-          - "null"
+          type: string
     OfficeAssignment:
       type: object
       description: The subdistrict office that a community belongs to.
@@ -47825,6 +46576,21 @@ components:
       enum:
       - street
       - district
+    OfficeStaffMember:
+      type: object
+      description: An office staff account.
+      required:
+      - account
+      - login
+      - name
+      properties:
+        account:
+          type: string
+          description: The account's id.
+        login:
+          type: string
+        name:
+          type: string
     OfficeUpdate:
       type: object
       description: An office's name, district and address.
@@ -48043,10 +46809,8 @@ components:
       - shared
       properties:
         decision:
-          oneOf:
-          - $ref: "#/components/schemas/OverlapDecision"
-            description: The decision about this pair of voters. Missing until one is made.
-          - type: "null"
+          $ref: "#/components/schemas/OverlapDecision"
+          description: The decision about this pair of voters. Missing until one is made.
         pair:
           type: string
           description: The id of this pair of voters. It is the same in every version that contains them.
@@ -48237,6 +47001,97 @@ components:
         took_part:
           $ref: "#/components/schemas/Counted"
           description: The number and floor area of the owners who have voted. Missing until voting starts.
+    OverviewRow:
+      type: object
+      description: The status of one community in an office's overview.
+      required:
+      - community
+      - name
+      - street
+      - has_chair
+      - chair_invited
+      - has_petition
+      - other_polls
+      - polls
+      - objections
+      - overdue
+      - tasks
+      properties:
+        chair:
+          type: string
+          description: |-
+            The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
+            their phone number and logs the access.
+        chair_invited:
+          type: boolean
+          description: |-
+            Whether a chair has a valid invitation but has not joined yet. False if the community has a
+            chair.
+        committee_problem:
+          $ref: "#/components/schemas/CommitteeProblem"
+          description: Why the committee cannot work normally, if so. The community then needs attention.
+        community:
+          type: string
+          description: The community's id.
+        has_chair:
+          type: boolean
+        has_petition:
+          type: boolean
+          description: Whether there is a submitted petition that the supervisors have not marked as handled.
+        has_term_proposal:
+          type: boolean
+          description: Whether a committee change is awaiting a supervisor's confirmation. Missing if false.
+        name:
+          type: string
+        next:
+          $ref: "#/components/schemas/OverviewDate"
+          description: The next deadline that is not overdue.
+        objected_poll:
+          type: string
+          description: The id of the oldest active poll that has an unanswered objection.
+        objections:
+          type: integer
+          format: int64
+          description: The number of unanswered objections in the active polls.
+        other_polls:
+          type: array
+          items:
+            $ref: "#/components/schemas/OverviewPoll"
+          description: "The other active polls: open polls first, then newest first."
+        overdue:
+          type: array
+          items:
+            $ref: "#/components/schemas/OverviewDate"
+          description: The overdue deadlines, earliest first.
+        owners:
+          type: integer
+          format: int64
+          description: The number of owners on the newest roll. Missing if there is no roll.
+          minimum: 0
+        poll:
+          $ref: "#/components/schemas/OverviewPoll"
+          description: |-
+            The poll that is open for voting, or else the newest active poll. A poll is active until it
+            is filed or cancelled.
+        polls:
+          type: integer
+          description: The number of active polls.
+          minimum: 0
+        street:
+          type: string
+          description: The name of the community's subdistrict office.
+        tasks:
+          type: array
+          items:
+            $ref: "#/components/schemas/EstateTask"
+          description: |-
+            The community's main tasks, most urgent first. They cover legal duties, anything that blocks
+            a poll's opening or result, objections, issues, and a missing chair or roll. For the full
+            list, use `GET /api/v1/communities/{community}/tasks`.
+        term_ends_on:
+          type: string
+          format: date
+          description: The last day of the committee's term. Missing if no committee is recorded.
     OverviewSummary:
       type: object
       description: Statistics of an office's communities.
@@ -49258,15 +48113,11 @@ components:
               - facets
               properties:
                 after:
-                  oneOf:
-                  - $ref: "#/components/schemas/UnitShown"
-                    description: The unit after the change. Missing if the unit was removed.
-                  - type: "null"
+                  $ref: "#/components/schemas/UnitShown"
+                  description: The unit after the change. Missing if the unit was removed.
                 before:
-                  oneOf:
-                  - $ref: "#/components/schemas/UnitShown"
-                    description: The unit before the change. Missing if the unit was added.
-                  - type: "null"
+                  $ref: "#/components/schemas/UnitShown"
+                  description: The unit before the change. Missing if the unit was added.
                 facets:
                   type: array
                   items:
@@ -50712,6 +49563,30 @@ components:
           type: boolean
         may_remove:
           type: boolean
+    PollInList:
+      type: object
+      description: An entry in the list of polls.
+      required:
+      - id
+      - title
+      - state
+      properties:
+        decided_nothing:
+          type: boolean
+          description: Whether the count has left every question undecided.
+        id:
+          type: string
+        never_began:
+          type: boolean
+          description: |-
+            Whether the voting period passed without voting being opened. The state stays `announced`
+            until the poll is cancelled.
+        state:
+          $ref: "#/components/schemas/Phase"
+          description: The poll's state.
+        title:
+          type: string
+          description: The title, followed by the poll's scope if it covers only part of the community.
     PollInput:
       type: object
       description: A poll's texts and questions.
@@ -51149,6 +50024,28 @@ components:
           description: |-
             The rules, in the order in which they appear in `rules.toml`. This includes `formation` and
             the full range of `seats`, even if the file omits them because the agenda does not need them.
+    PollServing:
+      type: object
+      description: A teller or canvasser of a poll.
+      required:
+      - account
+      - name
+      - role
+      - named_by
+      - named_at
+      properties:
+        account:
+          type: string
+          description: The account's id.
+        name:
+          type: string
+        named_at:
+          $ref: "#/components/schemas/DateTime"
+        named_by:
+          type: string
+          description: The account that made the appointment.
+        role:
+          $ref: "#/components/schemas/Role"
     PollSummary:
       type: object
       description: The public data of a poll.
@@ -51521,6 +50418,42 @@ components:
             authentication is enabled.
           maxLength: 40
       additionalProperties: false
+    ProgramToken:
+      type: object
+      description: A valid token.
+      required:
+      - id
+      - name
+      - login
+      - created_at
+      properties:
+        created_at:
+          $ref: "#/components/schemas/DateTime"
+        expires_at:
+          $ref: "#/components/schemas/DateTime"
+          description: Missing if the token never expires.
+        id:
+          type: string
+        login:
+          type: string
+          description: The login of the account that owns the token.
+        name:
+          type: string
+          description: The name of the API client that uses the token.
+        read_only:
+          type: boolean
+          description: Whether the token is limited to the operations that accept read-only tokens.
+        scopes:
+          type: array
+          items:
+            $ref: "#/components/schemas/TokenScope"
+          description: The parts of the API to which the token is limited. Missing if it has no such limit.
+        sign_in_only:
+          type: boolean
+          description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
+        used_at:
+          $ref: "#/components/schemas/DateTime"
+          description: When the token was last used, to within an hour. Missing if it has never been used.
     Proof:
       type: object
       description: The hashes of a proof (RFC 6962), hexadecimal.
@@ -52054,6 +50987,24 @@ components:
               Whether owners can request a new slip or a paper ballot. This is possible from when the
               slips are generated until voting ends.
       description: A poll as shown to visitors.
+    PublicPollInList:
+      type: object
+      description: An entry in the list of public polls across all communities.
+      required:
+      - id
+      - title
+      - state
+      - community_name
+      properties:
+        community_name:
+          type: string
+        id:
+          type: string
+        state:
+          $ref: "#/components/schemas/Phase"
+          description: The poll's state.
+        title:
+          type: string
     PublicTerm:
       type: object
       required:
@@ -52168,9 +51119,7 @@ components:
         - remarks
         properties:
           area_centi_m2:
-            type:
-            - integer
-            - "null"
+            type: integer
             format: int64
             minimum: 0
           found:
@@ -52279,9 +51228,7 @@ components:
             `column_unknown`. `owner_placeholder` in the column `remark` means that the file marks the
             row as no longer true.
         column:
-          type:
-          - string
-          - "null"
+          type: string
           description: The affected column, if exactly one is affected.
         found:
           type: string
@@ -53021,15 +51968,11 @@ components:
         - facets
         properties:
           after:
-            oneOf:
-            - $ref: "#/components/schemas/UnitShown"
-              description: The unit after the change. Missing if the unit was removed.
-            - type: "null"
+            $ref: "#/components/schemas/UnitShown"
+            description: The unit after the change. Missing if the unit was removed.
           before:
-            oneOf:
-            - $ref: "#/components/schemas/UnitShown"
-              description: The unit before the change. Missing if the unit was added.
-            - type: "null"
+            $ref: "#/components/schemas/UnitShown"
+            description: The unit before the change. Missing if the unit was added.
           facets:
             type: array
             items:
@@ -53206,9 +52149,7 @@ components:
       - begun_at
       properties:
         base:
-          type:
-          - string
-          - "null"
+          type: string
           description: The newest version of the roll when the file was uploaded; missing if there was none.
         begun_at:
           $ref: "#/components/schemas/DateTime"
@@ -53221,17 +52162,13 @@ components:
         id:
           type: string
         preview:
-          oneOf:
-          - $ref: "#/components/schemas/ImportPreview"
-            description: The preview of the import's result. Missing once the import is completed or discarded.
-          - type: "null"
+          $ref: "#/components/schemas/ImportPreview"
+          description: The preview of the import's result. Missing once the import is completed or discarded.
         result:
           $ref: "#/components/schemas/TakenRoll"
           description: What the import changed. Present only in the response to rows that were sent with `take`.
         roll:
-          type:
-          - string
-          - "null"
+          type: string
           description: The roll version that was created from this import.
         state:
           $ref: "#/components/schemas/ImportStatus"
@@ -53300,9 +52237,7 @@ components:
         - names
         properties:
           area_centi_m2:
-            type:
-            - integer
-            - "null"
+            type: integer
             format: int64
             description: The area in 0.01 m². Missing if the caller is a canvasser.
             minimum: 0
@@ -53406,9 +52341,7 @@ components:
             propertyNames:
               type: string
           reason:
-            type:
-            - string
-            - "null"
+            type: string
             description: The reason for an amendment.
       description: A roll version, with the number of possible problems of each kind.
     RollVoter:
@@ -53854,9 +52787,7 @@ components:
       - samples
       properties:
         field:
-          type:
-          - string
-          - "null"
+          type: string
           description: |-
             The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
             if it was not recognised.
@@ -53884,9 +52815,7 @@ components:
           items:
             $ref: "#/components/schemas/SampledColumn"
         heading_line:
-          type:
-          - integer
-          - "null"
+          type: integer
           format: int32
           description: The line with the column headings.
           minimum: 0
@@ -54326,9 +53255,7 @@ components:
           items:
             $ref: "#/components/schemas/SheetColumn"
         heading_line:
-          type:
-          - integer
-          - "null"
+          type: integer
           format: int32
           description: The line with the column headings.
           minimum: 0
@@ -54400,9 +53327,7 @@ components:
       - heading
       properties:
         field:
-          type:
-          - string
-          - "null"
+          type: string
           description: |-
             The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
             if it was not recognised.
@@ -54482,6 +53407,37 @@ components:
       - number_changed
       - roll_changed
       - signed_out
+    SignInEntry:
+      type: object
+      description: An entry in the sign-in log.
+      required:
+      - id
+      - at
+      - event
+      - current
+      properties:
+        address:
+          type: string
+          description: The network address.
+        at:
+          $ref: "#/components/schemas/DateTime"
+        client:
+          type: string
+          description: The beginning of the client's `User-Agent`.
+        current:
+          type: boolean
+          description: Whether this sign-in started the caller's current session.
+        event:
+          $ref: "#/components/schemas/SignInEvent"
+          description: |-
+            The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+            A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
+            More kinds may be added later.
+        id:
+          type: string
+        login:
+          type: string
+          description: The login name. Missing if it did not match any account.
     SignInEvent:
       type: string
       enum:
@@ -54840,6 +53796,39 @@ components:
           description: The question's `id`.
           maxLength: 200
       additionalProperties: false
+    StaffMember:
+      type: object
+      description: A staff member's account with one of their roles.
+      required:
+      - account
+      - login
+      - name
+      - role
+      - buildings
+      - property_staff
+      - version
+      properties:
+        account:
+          type: string
+          description: The account's id.
+        buildings:
+          type: array
+          items:
+            type: string
+          description: The buildings assigned to a canvasser.
+        login:
+          type: string
+        name:
+          type: string
+        property_staff:
+          type: boolean
+          description: Whether the person works for the property management company.
+        role:
+          $ref: "#/components/schemas/Role"
+        version:
+          type: integer
+          format: int64
+          description: The current version. Put it in quotation marks when you send it in `If-Match`.
     StaffPetitions:
       type: object
       description: The petitions that the caller may see.
@@ -54872,9 +53861,7 @@ components:
         account:
           type: string
         announced_from:
-          type:
-          - string
-          - "null"
+          type: string
           format: date-time
           description: |-
             When a posted notice lets the account work without a confirmation, except in rulings. For a
@@ -54905,9 +53892,7 @@ components:
           type: string
           description: The name under which the account acts in this poll.
         since:
-          type:
-          - string
-          - "null"
+          type: string
           format: date-time
           description: When the reset link or invitation was used.
     StaffQuestionKind:
@@ -55107,6 +54092,35 @@ components:
         override_reasons:
           $ref: "#/components/schemas/OverrideReasons"
       additionalProperties: false
+    StepTaken:
+      type: object
+      description: A step that a poll has taken.
+      required:
+      - at
+      - action
+      - state
+      - round
+      properties:
+        action:
+          $ref: "#/components/schemas/StepAction"
+          description: What the step did.
+        at:
+          $ref: "#/components/schemas/DateTime"
+        override_reason:
+          type: string
+          description: |-
+            The reason for shortening a legal period. If several were shortened, each has its own line
+            with the period's Chinese name.
+        reason:
+          type: string
+          description: The reason for going back to an earlier state, or for cancelling.
+        round:
+          type: integer
+          format: int64
+          description: The poll's round number after the step.
+        state:
+          $ref: "#/components/schemas/Phase"
+          description: The poll's state after the step.
     StepToTry:
       oneOf:
       - type: object
@@ -55476,6 +54490,43 @@ components:
       - personal_data
       - abuse
       - other
+    TakeDownItem:
+      type: object
+      description: A take-down, without the text.
+      required:
+      - id
+      - subject
+      - subject_id
+      - title
+      - part
+      - mark
+      properties:
+        erase_at:
+          $ref: "#/components/schemas/DateTime"
+          description: When the copy is erased, unless erasure is on hold. Missing if there is no copy.
+        id:
+          type: string
+        kind:
+          $ref: "#/components/schemas/BoardEntryKind"
+          description: The kind of an entry.
+        mark:
+          $ref: "#/components/schemas/TakeDownMark"
+        number:
+          type: integer
+          format: int64
+          description: The number of an entry or an issue.
+        part:
+          type: integer
+          format: int64
+          description: The number of a comment, or the position of a reply. 0 for the subject itself.
+        subject:
+          $ref: "#/components/schemas/TakeDownSubject"
+        subject_id:
+          type: string
+          description: The id of the entry, list, petition or issue.
+        title:
+          type: string
+          description: The subject's public title or summary. Empty for an entry whose text was taken down.
     TakeDownMark:
       type: object
       description: A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
@@ -56537,6 +55588,29 @@ components:
         took_part:
           $ref: "#/components/schemas/Counted"
           description: The recorded voters and the ticked ones, each counted once.
+    UncheckedForm:
+      type: object
+      description: An online form whose sender has not yet shown ID to a reviewer.
+      required:
+      - nomination
+      - address
+      - state
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The flat as the sender entered it.
+        nomination:
+          $ref: "#/components/schemas/Nomination"
+        state:
+          $ref: "#/components/schemas/FormState"
+          description: |-
+            The result of comparing the form with the roll.
+
+            - `ready`: the name and flat are on the roll.
+            - `bulk`: they are on the roll, but many forms came from the same IP address.
+            - `unmatched`: they are not on the roll.
+            - `duplicate`: this owner already has a nomination.
+            - `dismissed`: a reviewer has dismissed the form.
     Unit:
       type: object
       description: The address of a unit.
@@ -56618,9 +55692,7 @@ components:
       - phones
       properties:
         guardian:
-          type:
-          - string
-          - "null"
+          type: string
         is_deceased:
           type: boolean
           description: Whether the owner has died.
@@ -56628,9 +55700,7 @@ components:
           $ref: "#/components/schemas/IdentityKind"
           description: The kind of ID number. Missing if there is no ID number.
         last_four:
-          type:
-          - string
-          - "null"
+          type: string
           description: The last four characters of the ID number. Missing if the caller is a canvasser.
         name:
           type: string
@@ -56656,9 +55726,7 @@ components:
             items:
               $ref: "#/components/schemas/UnitOwner"
           representative:
-            type:
-            - string
-            - "null"
+            type: string
             description: The co-owner who votes on behalf of all right holders.
       description: A unit with its right holders.
     UnitShown:
@@ -57184,6 +56252,29 @@ components:
           description: "The kind of warning: `unreachable`, `fewer_than_seats` or `no_choice`."
         words:
           $ref: "#/components/schemas/Words"
+    Webhook:
+      type: object
+      description: A webhook and the state of its deliveries.
+      required:
+      - id
+      - origin
+      - created_at
+      - waiting
+      properties:
+        created_at:
+          $ref: "#/components/schemas/DateTime"
+        failure:
+          $ref: "#/components/schemas/WebhookFailure"
+          description: Missing unless the last attempt failed.
+        id:
+          type: string
+        origin:
+          type: string
+          description: The URL's scheme, host and port. The rest is not shown, because it may hold a secret.
+        waiting:
+          type: integer
+          format: int64
+          description: The number of events that have not been delivered yet.
     WebhookFailure:
       type: object
       description: The failed attempts since the last delivery.
@@ -57246,9 +56337,7 @@ components:
       - text
       properties:
         field:
-          type:
-          - string
-          - "null"
+          type: string
         heading:
           type: string
         letter:

@@ -103,7 +103,7 @@ const RESTRICTIONS: &[Restriction] = &[
     restrict("diesel*", &["crates/store/src/", "crates/enums/"], "only store makes queries"),
     restrict(
         "actix*",
-        &["crates/server/", "crates/api/"],
+        &["crates/server/", "crates/api/", "crates/macros/"],
         "only the server and its routes name actix",
     ),
     restrict(
@@ -113,7 +113,7 @@ const RESTRICTIONS: &[Restriction] = &[
     ),
     restrict(
         "utoipa*",
-        &["crates/server/", "crates/api/", "crates/enums/"],
+        &["crates/server/", "crates/api/", "crates/enums/", "crates/macros/"],
         "only the API describes itself in OpenAPI",
     ),
     restrict("std::fs", IMPURE, "crypto, election and assembly know no files"),

@@ -14,7 +14,7 @@ use syn::{Error, parse_macro_input};
 ///
 /// | Attribute | Meaning |
 /// |---|---|
-/// | `#[responds(200, "Description", CONTENT, headers("ETag"))]` | A successful response. `CONTENT` is a JSON type, `inline(Type)`, or one or more media types. The content and the headers are optional. |
+/// | `#[responds(200, "Description", CONTENT, headers("ETag"))]` | A successful response. `CONTENT` is a JSON type, a page such as `Page<Type>`, `inline(Type)`, or one or more media types. The content and the headers are optional. |
 /// | `#[header("If-Match", "Description")]` | A required request header. An integer type can follow. |
 /// | `#[optional_header("Range", "Description")]` | An optional request header |
 /// | `#[accepts("Description")]` | A body that is an uploaded file |

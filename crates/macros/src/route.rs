@@ -5,7 +5,10 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use syn::parse::{Parse, ParseStream};
 use syn::punctuated::Punctuated;
-use syn::{Attribute, Ident, ItemFn, LitInt, LitStr, Result, Token, Type, parenthesized};
+use syn::{
+    Attribute, Ident, ItemFn, LitInt, LitStr, Path, PathArguments, Result, Token, Type,
+    parenthesized,
+};
 
 mod keyword {
     syn::custom_keyword!(headers);
@@ -161,7 +164,14 @@ fn parse_schema(input: ParseStream<'_>) -> Result<TokenStream> {
         return Ok(quote!(endpoint::inline::<#json>));
     }
 
-    let json: Type = input.parse()?;
+    let json: Path = input.parse()?;
+    if let Some(PathArguments::AngleBracketed(generics)) =
+        json.segments.last().map(|segment| &segment.arguments)
+    {
+        let item = &generics.args;
+        return Ok(quote!(endpoint::page::<#json, #item>));
+    }
+
     Ok(quote!(endpoint::reference::<#json>))
 }
 

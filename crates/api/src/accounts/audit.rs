@@ -149,7 +149,7 @@ pub(crate) fn routes(router: &mut Router) {
 /// Only the chair, supervisors and auditors may do this.
 #[route(GET, "/api/v1/communities/{community}/audit")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(ListPage<AuditEntry>))]
+#[responds(200, "A page, oldest first", ListPage<AuditEntry>)]
 fn list_audit_entries(
     call: StaffCall,
     options: QueryParams<NamesQuery>,

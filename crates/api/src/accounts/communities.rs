@@ -159,7 +159,7 @@ pub(crate) fn routes(router: &mut Router) {
 /// Operators get all communities.
 #[route(GET, "/api/v1/communities")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(Page<Community>))]
+#[responds(200, "A page, oldest first", Page<Community>)]
 fn list_communities(
     call: StaffCall<Caller>,
     query: QueryParams<CommunitiesQuery>,

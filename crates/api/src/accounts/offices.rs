@@ -115,7 +115,7 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 /// Returns the offices that the caller works for, and the subdistrict offices in the caller's
 /// districts. Operators get all offices.
 #[route(GET, "/api/v1/offices")]
-#[responds(200, "A page, oldest first", inline(Page<OfficeView>))]
+#[responds(200, "A page, oldest first", Page<OfficeView>)]
 fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let limit = page.fetch_limit()?;
@@ -176,7 +176,7 @@ fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> Pen
 
 /// List an office's staff.
 #[route(GET, "/api/v1/offices/{office}/staff")]
-#[responds(200, "A page, ordered by account", inline(Page<OfficeStaffMember>))]
+#[responds(200, "A page, ordered by account", Page<OfficeStaffMember>)]
 fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -249,7 +249,7 @@ fn create_office_invitation(
 ///
 /// Only operators may do this.
 #[route(GET, "/api/v1/offices/{office}/invitations")]
-#[responds(200, "A page, oldest first", inline(Page<Invitation>))]
+#[responds(200, "A page, oldest first", Page<Invitation>)]
 fn list_office_invitations(
     call: StaffCall<OfficeAccess>,
     page: QueryParams<PageQuery>,

@@ -58,7 +58,7 @@ fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
 ///
 /// They are kept for six months.
 #[route(GET, "/api/v1/me/sign-ins")]
-#[responds(200, "A page, newest first", inline(Page<SignInEntry>))]
+#[responds(200, "A page, newest first", Page<SignInEntry>)]
 fn list_own_sign_ins(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let [before] = query.after_key()?;
@@ -85,7 +85,7 @@ fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
 /// Use `q` to filter by exact login name. Only operators may do this.
 #[route(GET, "/api/v1/system/sign-ins")]
 #[tag = "system"]
-#[responds(200, "A page, newest first", inline(Page<SignInEntry>))]
+#[responds(200, "A page, newest first", Page<SignInEntry>)]
 fn list_sign_ins(call: StaffCall<Caller>, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let login = fields::query("q", query.q.as_deref())?;

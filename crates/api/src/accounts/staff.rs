@@ -137,7 +137,7 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 /// Canvassers may not use this endpoint.
 #[route(GET, "/api/v1/communities/{community}/staff")]
 #[operation_id = "list"]
-#[responds(200, "A page, ordered by account and role", inline(Page<StaffMember>))]
+#[responds(200, "A page, ordered by account and role", Page<StaffMember>)]
 fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -266,7 +266,7 @@ fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswe
 /// List invitations, without their links.
 #[route(GET, "/api/v1/communities/{community}/invitations")]
 #[operation_id = "invitations"]
-#[responds(200, "A page, oldest first", inline(Page<Invitation>))]
+#[responds(200, "A page, oldest first", Page<Invitation>)]
 fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;

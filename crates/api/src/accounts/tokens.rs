@@ -179,7 +179,7 @@ fn identify_request(input: &NewToken) -> Bytes {
 
 /// List the valid tokens of the caller's account.
 #[route(GET, "/api/v1/me/tokens")]
-#[responds(200, "A page, oldest first", inline(Page<ProgramToken>))]
+#[responds(200, "A page, oldest first", Page<ProgramToken>)]
 fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let [after] = query.after_key()?;
@@ -191,7 +191,7 @@ fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pe
 /// List the valid tokens of all accounts.
 #[route(GET, "/api/v1/system/tokens")]
 #[tag = "system"]
-#[responds(200, "A page, oldest first", inline(Page<ProgramToken>))]
+#[responds(200, "A page, oldest first", Page<ProgramToken>)]
 fn list_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let [after] = query.after_key()?;

@@ -109,7 +109,7 @@ fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
 
 /// List a community's webhooks.
 #[route(GET, "/api/v1/communities/{community}/webhooks")]
-#[responds(200, "A page, oldest first", inline(Page<Webhook>))]
+#[responds(200, "A page, oldest first", Page<Webhook>)]
 fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let [after] = query.after_key()?;

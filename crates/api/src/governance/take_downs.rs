@@ -202,7 +202,7 @@ async fn read_text_to_put_back(call: StaffCall, path: PathParams<TakeDownPath>) 
 
 /// List take-downs, as a supervisor.
 #[route(GET, "/api/v1/communities/{community}/take-downs")]
-#[responds(200, "A page, newest first", inline(Page<TakeDownItem>))]
+#[responds(200, "A page, newest first", Page<TakeDownItem>)]
 fn list_take_downs(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = query.fetch_limit()?;

@@ -123,7 +123,7 @@ pub(crate) fn routes(router: &mut Router) {
 /// listed, because they could reveal who is voting.
 #[route(GET, "/api/v1/communities/{community}/messages")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(ListPage<Message>))]
+#[responds(200, "A page, oldest first", ListPage<Message>)]
 fn list_messages(
     call: StaffCall,
     query: QueryParams<ListQuery<message::Message>>,

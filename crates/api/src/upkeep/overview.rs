@@ -382,7 +382,7 @@ pub(crate) fn routes(router: &mut Router) {
 /// address. The time for a default page does not depend on the number of communities. Filtering by
 /// state, sorting in another order or requesting a count loads all communities, and is slower.
 #[route(GET, "/api/v1/offices/{office}/overview")]
-#[responds(200, "A page of communities", inline(ListPage<OverviewRow>))]
+#[responds(200, "A page of communities", ListPage<OverviewRow>)]
 fn list_overview(
     call: StaffCall<OfficeAccess>,
     query: QueryParams<ListQuery<CommunityOverview>>,

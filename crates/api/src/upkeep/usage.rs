@@ -225,7 +225,7 @@ fn show_usage(call: StaffCall<Caller>, query: QueryParams<MonthQuery>) -> Pendin
 /// requesting a count loads all communities.
 #[route(GET, "/api/v1/system/usage/communities")]
 #[operation_id = "list_estate_usage"]
-#[responds(200, "A page of communities", inline(ListPage<CommunityUsageView>))]
+#[responds(200, "A page of communities", ListPage<CommunityUsageView>)]
 fn list_community_usage(
     call: StaffCall<Caller>,
     options: QueryParams<MonthQuery>,

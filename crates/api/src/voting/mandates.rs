@@ -225,7 +225,7 @@ impl ListRow for Mandate {
 ///
 /// Canvassers see only their own buildings. Auditors have no access.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/mandates")]
-#[responds(200, "A page, oldest first", inline(ListPage<MandateView>))]
+#[responds(200, "A page, oldest first", ListPage<MandateView>)]
 fn list_mandates(
     call: StaffCall,
     path: PathParams<PollPath>,

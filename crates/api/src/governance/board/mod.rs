@@ -194,7 +194,7 @@ struct ApprovedProject {
 
 /// List the entries of the notice board, including the notices of the community's polls.
 #[route(GET, "/api/v1/communities/{community}/board")]
-#[responds(200, "A page, newest first", inline(Page<BoardFeedItem>))]
+#[responds(200, "A page, newest first", Page<BoardFeedItem>)]
 fn list_board(call: StaffCall, query: QueryParams<BoardQuery>) -> PendingAnswer {
     call.query(move |ctx, access| reply::json(200, &query.load_page(ctx, access.community())?))
 }

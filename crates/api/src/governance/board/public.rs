@@ -127,7 +127,7 @@ struct CommunityPoll {
 /// names and addresses.
 #[route(GET, "/api/v1/public/communities")]
 #[operation_id = "list_estates"]
-#[responds(200, "A page, oldest first", inline(Page<CommunityInList>))]
+#[responds(200, "A page, oldest first", Page<CommunityInList>)]
 fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -193,7 +193,7 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// List the entries of a community's notice board, including the notices of its polls.
 #[route(GET, "/api/v1/public/communities/{community}/board")]
-#[responds(200, "A page, newest first", inline(Page<BoardFeedItem>))]
+#[responds(200, "A page, newest first", Page<BoardFeedItem>)]
 fn list_public_board(
     call: Call,
     path: PathParams<CommunityPath>,

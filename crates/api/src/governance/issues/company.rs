@@ -31,7 +31,7 @@ pub(super) fn routes(router: &mut Router) {
 ///
 /// Canvassers may not use this endpoint.
 #[route(GET, "/api/v1/communities/{community}/company-staff")]
-#[responds(200, "A page, ordered by account", inline(Page<CompanyStaffMember>))]
+#[responds(200, "A page, ordered by account", Page<CompanyStaffMember>)]
 fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;

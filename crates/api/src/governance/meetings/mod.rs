@@ -136,7 +136,7 @@ struct MeetingCancellation {
 
 /// List the committee's meetings.
 #[route(GET, "/api/v1/communities/{community}/meetings")]
-#[responds(200, "A page, latest date first", inline(Page<MeetingSummary>))]
+#[responds(200, "A page, latest date first", Page<MeetingSummary>)]
 fn list_meetings(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;

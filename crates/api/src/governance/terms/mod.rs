@@ -232,7 +232,7 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// List the terms of the community's committees.
 #[route(GET, "/api/v1/communities/{community}/terms")]
-#[responds(200, "A page, newest first", inline(Page<Term>))]
+#[responds(200, "A page, newest first", Page<Term>)]
 fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;

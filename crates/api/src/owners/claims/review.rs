@@ -343,7 +343,7 @@ pub(super) fn routes(router: &mut Router) {
 /// Only the preparatory group and supervisors may do this.
 #[route(GET, "/api/v1/communities/{community}/claims")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(ListPage<Claim>))]
+#[responds(200, "A page, oldest first", ListPage<Claim>)]
 fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> PendingAnswer {
     send_list(call, query.into_inner(), Claim::from, move |ctx, access, reader| {
         reader.read(ctx, access, |ctx, access, [after], limit| {

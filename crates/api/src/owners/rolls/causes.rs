@@ -301,7 +301,7 @@ impl NewCauseDecision {
 /// A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
 #[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/decisions")]
 #[operation_id = "decisions"]
-#[responds(200, "A page, newest first", inline(Page<DecisionListItem>))]
+#[responds(200, "A page, newest first", Page<DecisionListItem>)]
 async fn list_decisions(
     call: StaffCall,
     path: PathParams<ImportPath>,

@@ -400,7 +400,7 @@ pub(super) async fn load_draft(call: &StaffCall, id: ImportId) -> Result<ImportD
 /// List a community's roll imports.
 #[route(GET, "/api/v1/communities/{community}/roll/imports")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(Page<ImportListItem>))]
+#[responds(200, "A page, oldest first", Page<ImportListItem>)]
 fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;

@@ -153,7 +153,7 @@ pub(super) async fn load_preview(
 /// Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
 /// not data rows.
 #[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/rows")]
-#[responds(200, "A page, ordered by sheet and line", inline(Page<ImportRow>))]
+#[responds(200, "A page, ordered by sheet and line", Page<ImportRow>)]
 async fn list_rows(
     call: StaffCall,
     path: PathParams<ImportPath>,
@@ -267,7 +267,7 @@ pub(super) fn row_view(
 /// List the automatic corrections of an import.
 #[route(GET, "/api/v1/communities/{community}/roll/imports/{import}/corrections")]
 #[operation_id = "corrections"]
-#[responds(200, "A page, ordered by sheet and line", inline(Page<CorrectedCell>))]
+#[responds(200, "A page, ordered by sheet and line", Page<CorrectedCell>)]
 async fn list_corrections(
     call: StaffCall,
     path: PathParams<ImportPath>,

@@ -160,7 +160,7 @@ pub(super) fn routes(router: &mut Router) {
 /// Canvassers get only their assigned buildings.
 #[route(GET, "/api/v1/communities/{community}/roll/units")]
 #[operation_id = "list"]
-#[responds(200, "A page, ordered by building, stairwell and room", inline(ListPage<RollUnit>))]
+#[responds(200, "A page, ordered by building, stairwell and room", ListPage<RollUnit>)]
 fn list_units(
     call: StaffCall,
     filter: QueryParams<BuildingQuery>,

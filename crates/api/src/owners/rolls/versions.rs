@@ -192,7 +192,7 @@ pub(super) fn routes(router: &mut Router) {
 /// List the versions of the roll.
 #[route(GET, "/api/v1/communities/{community}/roll/versions")]
 #[operation_id = "list"]
-#[responds(200, "A page, newest first", inline(Page<RollVersion>))]
+#[responds(200, "A page, newest first", Page<RollVersion>)]
 fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
@@ -233,7 +233,7 @@ fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer
 /// List the differences between a version and an older one.
 #[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/changes")]
 #[operation_id = "changes"]
-#[responds(200, "A page, ordered by building, stairwell and room", inline(Page<RollChange>))]
+#[responds(200, "A page, ordered by building, stairwell and room", Page<RollChange>)]
 fn list_changes(
     call: StaffCall,
     path: PathParams<VersionPath>,
@@ -266,7 +266,7 @@ fn list_changes(
 /// The two voters are not merged, but somebody has to check each pair. If more than ten voters
 /// share one right holder, each of them is paired only with the next one.
 #[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/overlaps")]
-#[responds(200, "A page, ordered by voter", inline(Page<Overlap>))]
+#[responds(200, "A page, ordered by voter", Page<Overlap>)]
 fn list_overlaps(
     call: StaffCall,
     path: PathParams<VersionPath>,

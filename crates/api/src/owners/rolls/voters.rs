@@ -66,7 +66,7 @@ pub(super) fn routes(router: &mut Router) {
 /// List the voters of a roll version, masked as on the public roll.
 #[route(GET, "/api/v1/communities/{community}/roll/versions/{version}/voters")]
 #[operation_id = "voters"]
-#[responds(200, "A page, ordered by number", inline(ListPage<RollVoter>))]
+#[responds(200, "A page, ordered by number", ListPage<RollVoter>)]
 fn list_voters(
     call: StaffCall,
     path: PathParams<VersionPath>,

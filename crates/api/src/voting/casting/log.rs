@@ -122,7 +122,7 @@ fn prove_consistency(
 /// the record.
 #[route(GET, "/api/v1/public/polls/{poll}/log/entries")]
 #[operation_id = "entries"]
-#[responds(200, "A page, oldest first", inline(Page<Entry>))]
+#[responds(200, "A page, oldest first", Page<Entry>)]
 async fn list_entries(
     call: Call,
     path: PathParams<PublicPollPath>,

@@ -213,7 +213,7 @@ struct NumbersToCall {
 /// that have neither taken part nor been seen at a box. Canvassers get only their own buildings, and
 /// no spreadsheet.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/homes")]
-#[responds(200, "A page, in the order of the roll", inline(ListPage<HomeView>))]
+#[responds(200, "A page, in the order of the roll", ListPage<HomeView>)]
 fn list_homes(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -108,7 +108,7 @@ struct RevokedChecks {
 ///
 /// Only the chair, members and supervisors may do this.
 #[route(GET, "/api/v1/communities/{community}/identity-checks")]
-#[responds(200, "A page, newest first", inline(ListPage<CheckedOwner>))]
+#[responds(200, "A page, newest first", ListPage<CheckedOwner>)]
 fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> PendingAnswer {
     send_list(call, query.into_inner(), CheckedOwner::from, move |ctx, access, list| {
         let total = identity_check::count_between(

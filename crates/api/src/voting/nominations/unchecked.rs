@@ -149,7 +149,7 @@ async fn submit_form(
 /// Open and review a form like a nomination. Its first review or ID check moves it to the list of
 /// nominations. Access to the names is recorded in the audit log.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/nominations/forms")]
-#[responds(200, "A page, oldest first", inline(ListPage<UncheckedForm>))]
+#[responds(200, "A page, oldest first", ListPage<UncheckedForm>)]
 fn list_forms(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -111,7 +111,7 @@ fn notice_reply(
 /// List a poll's notices.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/notices")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(Page<NoticeListItem>))]
+#[responds(200, "A page, oldest first", Page<NoticeListItem>)]
 fn list_notices(
     call: StaffCall,
     path: PathParams<PollPath>,

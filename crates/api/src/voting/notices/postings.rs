@@ -83,7 +83,7 @@ pub(super) fn routes(router: &mut Router) {
 /// List the posting records of a frozen notice.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings")]
 #[operation_id = "postings"]
-#[responds(200, "A page, oldest first", inline(Page<Posting>))]
+#[responds(200, "A page, oldest first", Page<Posting>)]
 fn list_postings(
     call: StaffCall,
     path: PathParams<NoticePath>,

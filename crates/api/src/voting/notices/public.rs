@@ -35,7 +35,7 @@ pub(super) fn routes(router: &mut Router) {
 /// A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
 #[route(GET, "/api/v1/public/polls/{poll}/notices")]
 #[operation_id = "notices"]
-#[responds(200, "A page, oldest first", inline(Page<NoticeListItem>))]
+#[responds(200, "A page, oldest first", Page<NoticeListItem>)]
 fn list_notices(
     call: Call,
     path: PathParams<PublicPollPath>,

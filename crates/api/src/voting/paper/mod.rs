@@ -375,7 +375,7 @@ fn receive_paper(
 /// may do this.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/list")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(ListPage<PaperListItem>))]
+#[responds(200, "A page, oldest first", ListPage<PaperListItem>)]
 fn list_papers(
     call: StaffCall,
     path: PathParams<PollPath>,

@@ -281,7 +281,7 @@ fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: Timestamp) -> Page<Pol
 /// List a community's polls.
 #[route(GET, "/api/v1/communities/{community}/polls")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(Page<PollListItem>))]
+#[responds(200, "A page, oldest first", Page<PollListItem>)]
 fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;

@@ -402,7 +402,7 @@ pub(super) fn routes(router: &mut Router) {
 /// Only the chair, members and supervisors may do this.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/objections")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(ListPage<ObjectionListItem>))]
+#[responds(200, "A page, oldest first", ListPage<ObjectionListItem>)]
 fn list_objections(
     call: StaffCall,
     path: PathParams<PollPath>,
@@ -519,7 +519,7 @@ fn answer_objections(
 #[route(GET, "/api/v1/public/polls/{poll}/objections")]
 #[tag = "public"]
 #[operation_id = "public_list"]
-#[responds(200, "A page, oldest first", inline(Page<PublicObjection>))]
+#[responds(200, "A page, oldest first", Page<PublicObjection>)]
 fn list_public_objections(
     call: Call,
     path: PathParams<PublicPollPath>,

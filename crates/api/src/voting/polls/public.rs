@@ -47,7 +47,7 @@ pub(super) fn routes(router: &mut Router) {
 /// `q` searches community names and poll titles.
 #[route(GET, "/api/v1/public/polls")]
 #[operation_id = "list_polls"]
-#[responds(200, "A page, newest first", inline(Page<PublicPollListItem>))]
+#[responds(200, "A page, newest first", Page<PublicPollListItem>)]
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -80,7 +80,7 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
 /// List a community's public polls.
 #[route(GET, "/api/v1/public/communities/{community}/polls")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(Page<PollListItem>))]
+#[responds(200, "A page, oldest first", Page<PollListItem>)]
 fn list_polls(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -137,7 +137,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 /// List the steps that a poll has taken, with the reasons given.
 #[route(GET, "/api/v1/public/polls/{poll}/steps")]
 #[operation_id = "steps_taken"]
-#[responds(200, "A page, oldest first", inline(Page<steps::StepView>))]
+#[responds(200, "A page, oldest first", Page<steps::StepView>)]
 fn list_steps(
     call: Call,
     path: PathParams<PublicPollPath>,

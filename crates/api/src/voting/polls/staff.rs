@@ -42,7 +42,7 @@ pub(super) fn routes(router: &mut Router) {
 /// Canvassers may not use this endpoint.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/staff")]
 #[operation_id = "serving"]
-#[responds(200, "A page, ordered by account and role", inline(Page<PollStaffMember>))]
+#[responds(200, "A page, ordered by account and role", Page<PollStaffMember>)]
 fn list_staff(
     call: StaffCall,
     path: PathParams<PollPath>,

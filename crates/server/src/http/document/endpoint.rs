@@ -57,10 +57,16 @@ pub fn reference<T: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
     Ref::from_schema_name(T::name()).into()
 }
 
-/// Describes a type in place. A generic type needs this, because its name omits its parameters.
+/// Describes a type in place.
 pub fn inline<T: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
     T::schemas(schemas);
     T::schema()
+}
+
+/// Describes a page of a list in place, because the name of a generic type omits its items.
+pub fn page<P: ToSchema, Item: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
+    reference::<Item>(schemas);
+    inline::<P>(schemas)
 }
 
 impl Endpoint {
