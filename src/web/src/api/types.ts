@@ -11794,9 +11794,9 @@ export interface components {
         ActionMade: {
             action: components["schemas"]["ImportActionKind"];
             /** @description For `confirm`: the problem that was dismissed. */
-            code?: string | null;
+            code?: string;
             /** @description The corrected column, for the action `fix`. The new text is not returned. */
-            column?: string | null;
+            column?: string;
         };
         /** @description The recovery codes of a new authenticator app. They cannot be shown again. */
         AddedAuthenticator: {
@@ -11961,6 +11961,47 @@ export interface components {
             pairing: string;
             /** @example K7P4-92XD */
             serial: string;
+        };
+        /** @description An entry of the audit log. Each entry contains the digest of the previous one. */
+        AuditEntry: {
+            /**
+             * @description The account that performed the action. Missing for actions of the command line or the
+             *     service itself.
+             */
+            account?: string;
+            /** @description The name of the action. Names that begin with `looked.` record access to personal data. */
+            action: string;
+            /** @description The parts of `room`. */
+            address?: components["schemas"]["Address"];
+            at: components["schemas"]["DateTime"];
+            /** @description Details without personal data. */
+            details: Record<string, never>;
+            /** @description SHA-256 of this entry. */
+            digest: string;
+            /** @description The account's name. Present only if the request has `names=true`. */
+            name?: string;
+            /**
+             * @description The nominee's masked name. Present only if the caller may see nominations and the
+             *     nomination's form is not yet erased.
+             */
+            nominee?: string;
+            /** @description The id of the affected object. */
+            object: string;
+            /** @description SHA-256 of the previous entry; empty for the first one. */
+            previous: string;
+            /**
+             * @description The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
+             *     owners, claims or nominations or changed a flat's phone number, and only if the caller may
+             *     see that data.
+             */
+            room?: string;
+            /**
+             * Format: int64
+             * @description The sequence number of the entry. Numbers start at 0 and have no gaps.
+             */
+            seq: number;
+            /** @description A human-readable label of the action. */
+            words: components["schemas"]["Words"];
         };
         /** @description The credentials needed to remove an authenticator app. */
         AuthenticatorRemoval: {
@@ -12175,6 +12216,37 @@ export interface components {
             head: components["schemas"]["BoardCheckpoint"];
             /** @description The canonical JSON of each leaf that the checkpoint covers, oldest first. */
             leaves: string[];
+        };
+        /** @description An item on the notice board: either a board entry or a notice of one of the community's polls. */
+        BoardLine: {
+            /** @description Whether the entry reports a final cost above the approved amount. */
+            above_vote: boolean;
+            /** @description Whether a later correction replaces this item. */
+            corrected: boolean;
+            /** @description Present and true if this entry corrects an earlier one, which often has the same title. */
+            correction?: boolean;
+            digest: string;
+            /** @description The entry's id. Missing for a poll's notice. */
+            id?: string;
+            kind: components["schemas"]["BoardEntryKind"];
+            /** @description Who wrote the entry. Missing for a poll's notice. */
+            origin?: components["schemas"]["BoardOrigin"];
+            /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
+            poll?: string;
+            /** @description Whether this item announces or corrects a poll's result. */
+            poll_result: boolean;
+            /** @description For a poll's notice, the poll's title. Present with `poll`. */
+            poll_title?: string;
+            posted_at: components["schemas"]["DateTime"];
+            /** @description The role of the person who entered the item on behalf of another body (代录). */
+            relayed_by?: components["schemas"]["Enterer"];
+            /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
+            signer?: string;
+            state: components["schemas"]["BoardEntryState"];
+            /** @description The title. Empty if the entry was taken down, unless the service generated it. */
+            title: string;
+            /** @description Whether this is a manually written entry that resembles the result of a vote. */
+            typed_result: boolean;
         };
         /** @enum {string} */
         BoardOrigin: "typed" | "meeting" | "term" | "result" | "setting";
@@ -12675,6 +12747,13 @@ export interface components {
             /** @description The poll's id. */
             poll: string;
         };
+        /** @description An identity check and the owner who was checked. */
+        CheckedOwner: {
+            check: components["schemas"]["AdvanceCheck"];
+            /** @description The owner's masked name. */
+            name: string;
+            unit: components["schemas"]["Address"];
+        };
         /** @description A voting session, with the proofs that staff have approved this phone. */
         CheckedPasses: {
             /** @description The keys of registrations, or secrets from `GET …/owner/resume`. At most eight are read. */
@@ -13131,6 +13210,12 @@ export interface components {
             /** @description When the rehearsal will be deleted. */
             wipe_at?: components["schemas"]["DateTime"];
         };
+        /** @description A community in the public list of communities. */
+        CommunityInList: {
+            address: string;
+            id: string;
+            name: string;
+        };
         /** @description A community's data. */
         CommunityInput: {
             address: string;
@@ -13159,6 +13244,30 @@ export interface components {
              */
             time_zone?: string | null;
             unsupported_place?: components["schemas"]["UnsupportedPlace"] | null;
+        };
+        /** @description Resource usage for a community and its rehearsal, excluding petition messages. */
+        CommunityUsageView: {
+            /** @description The community's id. */
+            id: string;
+            name: string;
+            /** @description The limits that were set for this community alone. */
+            own_limits: components["schemas"]["LimitName"][];
+            /** Format: int64 */
+            quota_bytes: number;
+            /** Format: int64 */
+            sent_in_month: number;
+            /** Format: int64 */
+            sent_today: number;
+            /**
+             * Format: int64
+             * @description The community's daily limit.
+             */
+            sms_per_day: number;
+            /**
+             * Format: int64
+             * @description The size of its files, photos and open imports.
+             */
+            stored_bytes: number;
         };
         /** @description The caller's pending tasks in a community. */
         CommunityWork: {
@@ -13203,6 +13312,13 @@ export interface components {
         };
         /** @enum {string} */
         CompanyDecision: "plan" | "dismissal" | "renewal" | "hire" | "other";
+        /** @description An account of an employee of the property company. */
+        CompanyStaffMember: {
+            /** @description The account's id. */
+            account: string;
+            login: string;
+            name: string;
+        };
         /** @description A request to confirm a claim. It also says how the roll changes. */
         Confirmation: {
             /** @description The answer for the claimant. */
@@ -13249,10 +13365,23 @@ export interface components {
         /** @description A staff member's contact data. */
         Contact: {
             /** @description The phone number. Missing if the person did not provide one. */
-            phone?: string | null;
+            phone?: string;
         };
         /** @enum {string} */
         Convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+        /** @description An automatic correction. */
+        CorrectedCell: components["schemas"]["At"] & {
+            /**
+             * @description The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
+             *     `owners_divided`, …
+             */
+            code: string;
+            column: string;
+            /** @description The content in the file; names, ID numbers and phone numbers are masked. */
+            from: string;
+            /** @description The corrected content. It is masked in the same way as the original content. */
+            to: string;
+        };
         /** @description What a correction would do. */
         CorrectionEffects: components["schemas"]["RollEffects"] & {
             /**
@@ -13437,6 +13566,26 @@ export interface components {
             /** @description The decision's id, which is needed to undo it. */
             id: string;
         };
+        /** @description A decision, about one row or many. */
+        DecisionMade: components["schemas"]["At"] & {
+            /** @description The actions that were applied to each row. */
+            actions: components["schemas"]["ActionMade"][];
+            /** @description The account that made the decision. */
+            by: string;
+            decided_at: components["schemas"]["DateTime"];
+            /** @description The decision's id, which is needed to undo it. */
+            id: string;
+            /**
+             * @description The names of the owners in the first row, masked as in the list of rows. Empty if the row
+             *     was left out.
+             */
+            names: string[];
+            reason?: string;
+            /** @description Number of rows that the decision applies to. */
+            rows: number;
+            /** @description The address of the first row's unit, if it is known. */
+            unit?: components["schemas"]["Address"];
+        };
         /** @description A decision about a row. */
         DecisionTaken: {
             action: components["schemas"]["ImportActionKind"];
@@ -13444,9 +13593,9 @@ export interface components {
             /** @description The account that made the decision. */
             by: string;
             /** @description For `confirm`: the problem that was dismissed. */
-            code?: string | null;
+            code?: string;
             /** @description The corrected column, for the action `fix`. The new text is not returned. */
-            column?: string | null;
+            column?: string;
             /** @description The decision's id, which is needed to undo it. */
             id: string;
             reason?: string;
@@ -13797,6 +13946,15 @@ export interface components {
         };
         /** @enum {string} */
         Enterer: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+        /** @description An entry of the log. */
+        Entry: {
+            /** @description The entry's canonical JSON. Missing until voting has ended. */
+            entry?: string;
+            /** @description The entry's hash in the Merkle tree. */
+            hash: string;
+            /** Format: int64 */
+            index: number;
+        };
         /** @description A choice of envelope that is waiting for a second person. */
         EnvelopeChoice: {
             /** @description The name of the person who chose it. */
@@ -14510,7 +14668,7 @@ export interface components {
             /** @description The problem's code, the same as in a row's list of reasons. */
             code: string;
             /** @description The affected column, if exactly one is affected. */
-            column?: string | null;
+            column?: string;
             /** @description The first affected row. */
             example: components["schemas"]["ImportRow"];
             /** @description The cause's id. It stays valid while any row has this problem. */
@@ -14519,7 +14677,17 @@ export interface components {
             may_be_confirmed: boolean;
             /** @description The number of rows that have this problem. */
             rows: number;
-            topic?: components["schemas"]["ImportTopic"] | null;
+            /**
+             * @description Distinguishes problems that have the same code.
+             *
+             *     - `outdated`: the file marks the rows as out of date, using the text in `word`.
+             *     - `odd_place`: the address does not look like a flat.
+             *     - `one_number`: several owners share one ID number.
+             *     - `number_twice`: one ID number appears with different names.
+             *     - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
+             *       picture.
+             */
+            topic?: components["schemas"]["ImportTopic"];
             /** @description The text that all affected cells contain, such as `空置`. Missing if the cells differ. */
             word?: string;
         };
@@ -14541,7 +14709,7 @@ export interface components {
             /** @description Number of units that would be added to the roll. */
             added: number;
             /** @description The id of the newest roll version. Missing if there is none. */
-            base?: string | null;
+            base?: string;
             /** @description Number of units that would change. */
             changed: number;
             /**
@@ -14567,6 +14735,18 @@ export interface components {
         /** @description The columns of an imported file. */
         ImportColumns: {
             sheets: components["schemas"]["SampledSheet"][];
+        };
+        /** @description An entry in the list of imports. */
+        ImportListed: {
+            begun_at: components["schemas"]["DateTime"];
+            /** @description The account that started the import. */
+            begun_by: string;
+            /** Format: date-time */
+            ended_at?: string;
+            id: string;
+            /** @description The roll version that was created from this import. */
+            roll?: string;
+            state: components["schemas"]["ImportStatus"];
         };
         /** @description An assumption that the importer made about the file. */
         ImportNote: {
@@ -14702,7 +14882,8 @@ export interface components {
             names: string[];
             /** @description Why the row needs a decision. */
             reasons: components["schemas"]["Reason"][];
-            unit?: components["schemas"]["Address"] | null;
+            /** @description The unit's address, if it is known. */
+            unit?: components["schemas"]["Address"];
         };
         /** @enum {string} */
         ImportStatus: "open" | "taken" | "discarded";
@@ -14742,6 +14923,20 @@ export interface components {
         };
         /** @enum {string} */
         InvalidReason: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+        /** @description An entry in the list of invitations. */
+        Invitation: {
+            buildings: string[];
+            expires_at: components["schemas"]["DateTime"];
+            id: string;
+            /** @description The account that created the invitation. Missing if it was created on the command line. */
+            invited_by?: string;
+            /** @description The name of the invited person, if given. */
+            name?: string;
+            /** @description The poll to which an invited canvasser is appointed. */
+            poll?: string;
+            role: components["schemas"]["InvitedRole"];
+            state: components["schemas"]["InvitationState"];
+        };
         /** @description Identifies a one-time link by its secret. */
         InvitationSecret: {
             /** @description The part of the link after `#`. */
@@ -17594,6 +17789,18 @@ export interface components {
             places: string[];
             window?: components["schemas"]["Days"] | null;
         };
+        /** @description A notice in a list. */
+        NoticeInList: {
+            /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
+            delivery?: boolean;
+            /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
+            digest?: string;
+            frozen_at?: components["schemas"]["DateTime"];
+            id: string;
+            /** @description The kind of notice. */
+            kind: components["schemas"]["NoticeKind"];
+            title: string;
+        };
         /** @enum {string} */
         NoticeKind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
         /** @enum {string} */
@@ -17737,7 +17944,7 @@ export interface components {
              * Format: int64
              * @description The area to use for the flat, if its rows disagree.
              */
-            area_centi_m2?: number | null;
+            area_centi_m2?: number;
             id: string;
             /**
              * @description The effect of the answer.
@@ -17765,8 +17972,8 @@ export interface components {
              * @description The zero-based index of the owner (within the row) or the row (within the question) that the
              *     answer refers to.
              */
-            position?: number | null;
-            word?: string | null;
+            position?: number;
+            word?: string;
         };
         /** @description The subdistrict office that a community belongs to. */
         OfficeAssignment: {
@@ -17777,6 +17984,13 @@ export interface components {
         OfficeEvent: "asked" | "handed_in" | "returned" | "accepted" | "refused";
         /** @enum {string} */
         OfficeKind: "street" | "district";
+        /** @description An office staff account. */
+        OfficeStaffMember: {
+            /** @description The account's id. */
+            account: string;
+            login: string;
+            name: string;
+        };
         /** @description An office's name, district and address. */
         OfficeUpdate: {
             /**
@@ -17902,7 +18116,8 @@ export interface components {
         OrderRule: "strokes" | "draw";
         /** @description Two voters who share some right holders, but not all. */
         Overlap: {
-            decision?: components["schemas"]["OverlapDecision"] | null;
+            /** @description The decision about this pair of voters. Missing until one is made. */
+            decision?: components["schemas"]["OverlapDecision"];
             /** @description The id of this pair of voters. It is the same in every version that contains them. */
             pair: string;
             /** @description Masked names of the shared right holders. */
@@ -17994,6 +18209,67 @@ export interface components {
             title: string;
             /** @description The number and floor area of the owners who have voted. Missing until voting starts. */
             took_part?: components["schemas"]["Counted"];
+        };
+        /** @description The status of one community in an office's overview. */
+        OverviewRow: {
+            /**
+             * @description The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
+             *     their phone number and logs the access.
+             */
+            chair?: string;
+            /**
+             * @description Whether a chair has a valid invitation but has not joined yet. False if the community has a
+             *     chair.
+             */
+            chair_invited: boolean;
+            /** @description Why the committee cannot work normally, if so. The community then needs attention. */
+            committee_problem?: components["schemas"]["CommitteeProblem"];
+            /** @description The community's id. */
+            community: string;
+            has_chair: boolean;
+            /** @description Whether there is a submitted petition that the supervisors have not marked as handled. */
+            has_petition: boolean;
+            /** @description Whether a committee change is awaiting a supervisor's confirmation. Missing if false. */
+            has_term_proposal?: boolean;
+            name: string;
+            /** @description The next deadline that is not overdue. */
+            next?: components["schemas"]["OverviewDate"];
+            /** @description The id of the oldest active poll that has an unanswered objection. */
+            objected_poll?: string;
+            /**
+             * Format: int64
+             * @description The number of unanswered objections in the active polls.
+             */
+            objections: number;
+            /** @description The other active polls: open polls first, then newest first. */
+            other_polls: components["schemas"]["OverviewPoll"][];
+            /** @description The overdue deadlines, earliest first. */
+            overdue: components["schemas"]["OverviewDate"][];
+            /**
+             * Format: int64
+             * @description The number of owners on the newest roll. Missing if there is no roll.
+             */
+            owners?: number;
+            /**
+             * @description The poll that is open for voting, or else the newest active poll. A poll is active until it
+             *     is filed or cancelled.
+             */
+            poll?: components["schemas"]["OverviewPoll"];
+            /** @description The number of active polls. */
+            polls: number;
+            /** @description The name of the community's subdistrict office. */
+            street: string;
+            /**
+             * @description The community's main tasks, most urgent first. They cover legal duties, anything that blocks
+             *     a poll's opening or result, objections, issues, and a missing chair or roll. For the full
+             *     list, use `GET /api/v1/communities/{community}/tasks`.
+             */
+            tasks: components["schemas"]["EstateTask"][];
+            /**
+             * Format: date
+             * @description The last day of the committee's term. Missing if no committee is recorded.
+             */
+            term_ends_on?: string;
         };
         /** @description Statistics of an office's communities. */
         OverviewSummary: {
@@ -18547,8 +18823,10 @@ export interface components {
         Page_RollChange: {
             /** @description The items, in a fixed order. */
             items: (components["schemas"]["Address"] & {
-                after?: components["schemas"]["UnitShown"] | null;
-                before?: components["schemas"]["UnitShown"] | null;
+                /** @description The unit after the change. Missing if the unit was removed. */
+                after?: components["schemas"]["UnitShown"];
+                /** @description The unit before the change. Missing if the unit was added. */
+                before?: components["schemas"]["UnitShown"];
                 /** @description The names of the unit's properties that changed. */
                 facets: components["schemas"]["RollFacet"][];
             })[];
@@ -19385,6 +19663,21 @@ export interface components {
             may_add: boolean;
             may_remove: boolean;
         };
+        /** @description An entry in the list of polls. */
+        PollInList: {
+            /** @description Whether the count has left every question undecided. */
+            decided_nothing?: boolean;
+            id: string;
+            /**
+             * @description Whether the voting period passed without voting being opened. The state stays `announced`
+             *     until the poll is cancelled.
+             */
+            never_began?: boolean;
+            /** @description The poll's state. */
+            state: components["schemas"]["Phase"];
+            /** @description The title, followed by the poll's scope if it covers only part of the community. */
+            title: string;
+        };
         /** @description A poll's texts and questions. */
         PollInput: {
             /** @description The attachments that apply to the whole poll. */
@@ -19636,6 +19929,16 @@ export interface components {
              */
             rules: components["schemas"]["Rule"][];
         };
+        /** @description A teller or canvasser of a poll. */
+        PollServing: {
+            /** @description The account's id. */
+            account: string;
+            name: string;
+            named_at: components["schemas"]["DateTime"];
+            /** @description The account that made the appointment. */
+            named_by: string;
+            role: components["schemas"]["Role"];
+        };
         /** @description The public data of a poll. */
         PollSummary: {
             /** @description The attachments of the whole poll. */
@@ -19856,6 +20159,25 @@ export interface components {
              *     authentication is enabled.
              */
             phone?: string;
+        };
+        /** @description A valid token. */
+        ProgramToken: {
+            created_at: components["schemas"]["DateTime"];
+            /** @description Missing if the token never expires. */
+            expires_at?: components["schemas"]["DateTime"];
+            id: string;
+            /** @description The login of the account that owns the token. */
+            login: string;
+            /** @description The name of the API client that uses the token. */
+            name: string;
+            /** @description Whether the token is limited to the operations that accept read-only tokens. */
+            read_only?: boolean;
+            /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
+            scopes?: components["schemas"]["TokenScope"][];
+            /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
+            sign_in_only?: boolean;
+            /** @description When the token was last used, to within an hour. Missing if it has never been used. */
+            used_at?: components["schemas"]["DateTime"];
         };
         /** @description The hashes of a proof (RFC 6962), hexadecimal. */
         Proof: {
@@ -20175,6 +20497,14 @@ export interface components {
              */
             takes_requests?: boolean;
         };
+        /** @description An entry in the list of public polls across all communities. */
+        PublicPollInList: {
+            community_name: string;
+            id: string;
+            /** @description The poll's state. */
+            state: components["schemas"]["Phase"];
+            title: string;
+        };
         PublicTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
             alternates: components["schemas"]["PublicMember"][];
@@ -20241,7 +20571,7 @@ export interface components {
         /** @description A row that is shown with a question. */
         QuestionRow: components["schemas"]["At"] & {
             /** Format: int64 */
-            area_centi_m2?: number | null;
+            area_centi_m2?: number;
             /** @description The cell in question. Empty if the row is only shown for comparison. */
             found: string;
             /** @description The ID numbers, always masked. */
@@ -20302,7 +20632,7 @@ export interface components {
              */
             code: string;
             /** @description The affected column, if exactly one is affected. */
-            column?: string | null;
+            column?: string;
             /** @description The cell's content; names, ID numbers and phone numbers are masked. */
             found: string;
             /** @description Whether the row can be confirmed without changes. */
@@ -20676,8 +21006,10 @@ export interface components {
         };
         /** @description How a unit changed between two versions of the roll. */
         RollChange: components["schemas"]["Address"] & {
-            after?: components["schemas"]["UnitShown"] | null;
-            before?: components["schemas"]["UnitShown"] | null;
+            /** @description The unit after the change. Missing if the unit was removed. */
+            after?: components["schemas"]["UnitShown"];
+            /** @description The unit before the change. Missing if the unit was added. */
+            before?: components["schemas"]["UnitShown"];
             /** @description The names of the unit's properties that changed. */
             facets: components["schemas"]["RollFacet"][];
         };
@@ -20771,18 +21103,19 @@ export interface components {
         /** @description An import. */
         RollImport: {
             /** @description The newest version of the roll when the file was uploaded; missing if there was none. */
-            base?: string | null;
+            base?: string;
             begun_at: components["schemas"]["DateTime"];
             /** @description The account that started the import. */
             begun_by: string;
             /** @description SHA-256 of the file. */
             file_digest: string;
             id: string;
-            preview?: components["schemas"]["ImportPreview"] | null;
+            /** @description The preview of the import's result. Missing once the import is completed or discarded. */
+            preview?: components["schemas"]["ImportPreview"];
             /** @description What the import changed. Present only in the response to rows that were sent with `take`. */
             result?: components["schemas"]["TakenRoll"];
             /** @description The roll version that was created from this import. */
-            roll?: string | null;
+            roll?: string;
             state: components["schemas"]["ImportStatus"];
         };
         /** @enum {string} */
@@ -20815,7 +21148,7 @@ export interface components {
              * Format: int64
              * @description The area in 0.01 m². Missing if the caller is a canvasser.
              */
-            area_centi_m2?: number | null;
+            area_centi_m2?: number;
             /** @description The unit's id. It changes when anything about the unit changes. */
             id: string;
             /** @description The unit's stable path in the API, which survives a sale and an import. */
@@ -20871,7 +21204,7 @@ export interface components {
                 [key: string]: number;
             };
             /** @description The reason for an amendment. */
-            reason?: string | null;
+            reason?: string;
         };
         /** @description A voter as shown on the public roll. */
         RollVoter: {
@@ -21106,7 +21439,7 @@ export interface components {
              * @description The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
              *     if it was not recognised.
              */
-            field?: string | null;
+            field?: string;
             heading: string;
             /** @description The column's letters in the spreadsheet program: `A`, `AB`. */
             letter: string;
@@ -21123,7 +21456,7 @@ export interface components {
              * Format: int32
              * @description The line with the column headings.
              */
-            heading_line?: number | null;
+            heading_line?: number;
             /** @description The sheet's name; empty for text files. */
             name: string;
         };
@@ -21384,7 +21717,7 @@ export interface components {
              * Format: int32
              * @description The line with the column headings.
              */
-            heading_line?: number | null;
+            heading_line?: number;
             /** @description The sheet's name; empty for text files. */
             name: string;
         };
@@ -21431,7 +21764,7 @@ export interface components {
              * @description The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
              *     if it was not recognised.
              */
-            field?: string | null;
+            field?: string;
             heading: string;
             /** @description The column's letters in the spreadsheet program: `A`, `AB`. */
             letter: string;
@@ -21476,6 +21809,25 @@ export interface components {
          * @enum {string}
          */
         SignInEnd: "number_changed" | "roll_changed" | "signed_out";
+        /** @description An entry in the sign-in log. */
+        SignInEntry: {
+            /** @description The network address. */
+            address?: string;
+            at: components["schemas"]["DateTime"];
+            /** @description The beginning of the client's `User-Agent`. */
+            client?: string;
+            /** @description Whether this sign-in started the caller's current session. */
+            current: boolean;
+            /**
+             * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+             *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
+             *     More kinds may be added later.
+             */
+            event: components["schemas"]["SignInEvent"];
+            id: string;
+            /** @description The login name. Missing if it did not match any account. */
+            login?: string;
+        };
         /** @enum {string} */
         SignInEvent: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
         /** @description A trustee's signature. */
@@ -21681,6 +22033,23 @@ export interface components {
             /** @description The question's `id`. */
             question: string;
         };
+        /** @description A staff member's account with one of their roles. */
+        StaffMember: {
+            /** @description The account's id. */
+            account: string;
+            /** @description The buildings assigned to a canvasser. */
+            buildings: string[];
+            login: string;
+            name: string;
+            /** @description Whether the person works for the property management company. */
+            property_staff: boolean;
+            role: components["schemas"]["Role"];
+            /**
+             * Format: int64
+             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
+             */
+            version: number;
+        };
         /** @description The petitions that the caller may see. */
         StaffPetitions: {
             /** @description Newest first. */
@@ -21699,7 +22068,7 @@ export interface components {
              * @description When a posted notice lets the account work without a confirmation, except in rulings. For a
              *     reset that preceded the meeting notice, this is when the meeting was announced.
              */
-            announced_from?: string | null;
+            announced_from?: string;
             /** @description Whether you are one of them. */
             can_confirm: boolean;
             /** @description The names of the people who can confirm. */
@@ -21722,7 +22091,7 @@ export interface components {
              * Format: date-time
              * @description When the reset link or invitation was used.
              */
-            since?: string | null;
+            since?: string;
         };
         /** @enum {string} */
         StaffQuestionKind: "reset" | "invitation" | "namesake" | "allow_reset" | "allow_removal";
@@ -21821,6 +22190,26 @@ export interface components {
              */
             override_reason?: string | null;
             override_reasons?: components["schemas"]["OverrideReasons"];
+        };
+        /** @description A step that a poll has taken. */
+        StepTaken: {
+            /** @description What the step did. */
+            action: components["schemas"]["StepAction"];
+            at: components["schemas"]["DateTime"];
+            /**
+             * @description The reason for shortening a legal period. If several were shortened, each has its own line
+             *     with the period's Chinese name.
+             */
+            override_reason?: string;
+            /** @description The reason for going back to an earlier state, or for cancelling. */
+            reason?: string;
+            /**
+             * Format: int64
+             * @description The poll's round number after the step.
+             */
+            round: number;
+            /** @description The poll's state after the step. */
+            state: components["schemas"]["Phase"];
         };
         /** @description The step to preview, with the same fields as the request that performs it. */
         StepToTry: {
@@ -22010,6 +22399,30 @@ export interface components {
         };
         /** @enum {string} */
         TakeDownGround: "personal_data" | "abuse" | "other";
+        /** @description A take-down, without the text. */
+        TakeDownItem: {
+            /** @description When the copy is erased, unless erasure is on hold. Missing if there is no copy. */
+            erase_at?: components["schemas"]["DateTime"];
+            id: string;
+            /** @description The kind of an entry. */
+            kind?: components["schemas"]["BoardEntryKind"];
+            mark: components["schemas"]["TakeDownMark"];
+            /**
+             * Format: int64
+             * @description The number of an entry or an issue.
+             */
+            number?: number;
+            /**
+             * Format: int64
+             * @description The number of a comment, or the position of a reply. 0 for the subject itself.
+             */
+            part: number;
+            subject: components["schemas"]["TakeDownSubject"];
+            /** @description The id of the entry, list, petition or issue. */
+            subject_id: string;
+            /** @description The subject's public title or summary. Empty for an entry whose text was taken down. */
+            title: string;
+        };
         /** @description A notice that a text was taken down (撤下) or replaced. Supervisors can read the original. */
         TakeDownMark: {
             at: components["schemas"]["DateTime"];
@@ -22616,6 +23029,22 @@ export interface components {
             /** @description The recorded voters and the ticked ones, each counted once. */
             took_part: components["schemas"]["Counted"];
         };
+        /** @description An online form whose sender has not yet shown ID to a reviewer. */
+        UncheckedForm: {
+            /** @description The flat as the sender entered it. */
+            address: components["schemas"]["Address"];
+            nomination: components["schemas"]["Nomination"];
+            /**
+             * @description The result of comparing the form with the roll.
+             *
+             *     - `ready`: the name and flat are on the roll.
+             *     - `bulk`: they are on the roll, but many forms came from the same IP address.
+             *     - `unmatched`: they are not on the roll.
+             *     - `duplicate`: this owner already has a nomination.
+             *     - `dismissed`: a reviewer has dismissed the form.
+             */
+            state: components["schemas"]["FormState"];
+        };
         /** @description The address of a unit. */
         Unit: {
             /**
@@ -22661,13 +23090,13 @@ export interface components {
         };
         /** @description A right holder. */
         UnitOwner: {
-            guardian?: string | null;
+            guardian?: string;
             /** @description Whether the owner has died. */
             is_deceased?: boolean;
             /** @description The kind of ID number. Missing if there is no ID number. */
             kind?: components["schemas"]["IdentityKind"];
             /** @description The last four characters of the ID number. Missing if the caller is a canvasser. */
-            last_four?: string | null;
+            last_four?: string;
             name: string;
             /**
              * @description When staff last added or changed the SMS number. Missing if the number came from the first
@@ -22681,7 +23110,7 @@ export interface components {
         UnitOwners: components["schemas"]["Address"] & {
             owners: components["schemas"]["UnitOwner"][];
             /** @description The co-owner who votes on behalf of all right holders. */
-            representative?: string | null;
+            representative?: string;
         };
         /** @description A unit as shown on the public roll. */
         UnitShown: {
@@ -22977,6 +23406,20 @@ export interface components {
             code: string;
             words: components["schemas"]["Words"];
         };
+        /** @description A webhook and the state of its deliveries. */
+        Webhook: {
+            created_at: components["schemas"]["DateTime"];
+            /** @description Missing unless the last attempt failed. */
+            failure?: components["schemas"]["WebhookFailure"];
+            id: string;
+            /** @description The URL's scheme, host and port. The rest is not shown, because it may hold a secret. */
+            origin: string;
+            /**
+             * Format: int64
+             * @description The number of events that have not been delivered yet.
+             */
+            waiting: number;
+        };
         /** @description The failed attempts since the last delivery. */
         WebhookFailure: {
             /** Format: int64 */
@@ -23012,7 +23455,7 @@ export interface components {
         };
         /** @description A cell with its unmasked content. */
         WholeCell: {
-            field?: string | null;
+            field?: string;
             heading: string;
             letter: string;
             text: string;
@@ -23337,32 +23780,7 @@ export interface operations {
                      */
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            address: string;
-                            created_at: components["schemas"]["DateTime"];
-                            /**
-                             * Format: date
-                             * @description The day on which the preparatory group was formed.
-                             */
-                            group_formed_on?: string;
-                            id: string;
-                            name: string;
-                            /** @description The id of its subdistrict office. */
-                            office?: string;
-                            /** @description For a rehearsal: the id of the real community. Missing otherwise. */
-                            rehearsal_of?: string;
-                            /** @description The local rule set. */
-                            rules: string;
-                            /** @description IANA name of the time zone. */
-                            time_zone: string;
-                            /**
-                             * @description The community's place, if Yepiao had no rule set for it when it was chosen. If it has one
-                             *     now, change `rules` to it.
-                             */
-                            unsupported_place?: string;
-                            /** @description When the rehearsal will be deleted. */
-                            wipe_at?: components["schemas"]["DateTime"];
-                        }[];
+                        items: components["schemas"]["Community"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -23640,46 +24058,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /**
-                             * @description The account that performed the action. Missing for actions of the command line or the
-                             *     service itself.
-                             */
-                            account?: string | null;
-                            /** @description The name of the action. Names that begin with `looked.` record access to personal data. */
-                            action: string;
-                            /** @description The parts of `room`. */
-                            address?: components["schemas"]["Address"];
-                            at: components["schemas"]["DateTime"];
-                            /** @description Details without personal data. */
-                            details: Record<string, never>;
-                            /** @description SHA-256 of this entry. */
-                            digest: string;
-                            /** @description The account's name. Present only if the request has `names=true`. */
-                            name?: string;
-                            /**
-                             * @description The nominee's masked name. Present only if the caller may see nominations and the
-                             *     nomination's form is not yet erased.
-                             */
-                            nominee?: string;
-                            /** @description The id of the affected object. */
-                            object: string;
-                            /** @description SHA-256 of the previous entry; empty for the first one. */
-                            previous: string;
-                            /**
-                             * @description The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
-                             *     owners, claims or nominations or changed a flat's phone number, and only if the caller may
-                             *     see that data.
-                             */
-                            room?: string;
-                            /**
-                             * Format: int64
-                             * @description The sequence number of the entry. Numbers start at 0 and have no gaps.
-                             */
-                            seq: number;
-                            /** @description A human-readable label of the action. */
-                            words: components["schemas"]["Words"];
-                        }[];
+                        items: components["schemas"]["AuditEntry"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -23728,36 +24107,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Whether the entry reports a final cost above the approved amount. */
-                            above_vote: boolean;
-                            /** @description Whether a later correction replaces this item. */
-                            corrected: boolean;
-                            /** @description Present and true if this entry corrects an earlier one, which often has the same title. */
-                            correction?: boolean;
-                            digest: string;
-                            /** @description The entry's id. Missing for a poll's notice. */
-                            id?: string;
-                            kind: components["schemas"]["BoardEntryKind"];
-                            /** @description Who wrote the entry. Missing for a poll's notice. */
-                            origin?: components["schemas"]["BoardOrigin"];
-                            /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
-                            poll?: string;
-                            /** @description Whether this item announces or corrects a poll's result. */
-                            poll_result: boolean;
-                            /** @description For a poll's notice, the poll's title. Present with `poll`. */
-                            poll_title?: string;
-                            posted_at: components["schemas"]["DateTime"];
-                            /** @description The role of the person who entered the item on behalf of another body (代录). */
-                            relayed_by?: components["schemas"]["Enterer"];
-                            /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
-                            signer?: string;
-                            state: components["schemas"]["BoardEntryState"];
-                            /** @description The title. Empty if the entry was taken down, unless the service generated it. */
-                            title: string;
-                            /** @description Whether this is a manually written entry that resembles the result of a vote. */
-                            typed_result: boolean;
-                        }[];
+                        items: components["schemas"]["BoardLine"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -24164,32 +24514,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            basis: components["schemas"]["ClaimBasis"];
-                            created_at: components["schemas"]["DateTime"];
-                            decided_at?: components["schemas"]["DateTime"];
-                            /**
-                             * Format: date
-                             * @description The deadline for the staff's reply. Present only for a pending phone number change.
-                             */
-                            due_on?: string;
-                            id: string;
-                            /** @description Whether the request only changes the phone number. */
-                            is_phone_change: boolean;
-                            /** @description The reference number that was given to the claimant. */
-                            number: string;
-                            /** @description The reason for a rejection. */
-                            reason?: components["schemas"]["ClaimRejectionReason"];
-                            /** @description The version of the roll that contains the confirmed claim. */
-                            roll?: string;
-                            state: components["schemas"]["ClaimStatus"];
-                            unit: components["schemas"]["Unit"];
-                            /**
-                             * Format: int64
-                             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
-                             */
-                            version: number;
-                        }[];
+                        items: components["schemas"]["Claim"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -24643,12 +24968,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The account's id. */
-                            account: string;
-                            login: string;
-                            name: string;
-                        }[];
+                        items: components["schemas"]["CompanyStaffMember"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -24821,12 +25141,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            check: components["schemas"]["AdvanceCheck"];
-                            /** @description The owner's masked name. */
-                            name: string;
-                            unit: components["schemas"]["Address"];
-                        }[];
+                        items: components["schemas"]["CheckedOwner"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -24909,19 +25224,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            buildings: string[];
-                            expires_at: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The account that created the invitation. Missing if it was created on the command line. */
-                            invited_by?: string | null;
-                            /** @description The name of the invited person, if given. */
-                            name?: string;
-                            /** @description The poll to which an invited canvasser is appointed. */
-                            poll?: string;
-                            role: components["schemas"]["InvitedRole"];
-                            state: components["schemas"]["InvitationState"];
-                        }[];
+                        items: components["schemas"]["Invitation"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -26202,24 +26505,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            agenda: string[];
-                            /** Format: date */
-                            day: string;
-                            id: string;
-                            place: string;
-                            /**
-                             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
-                             *     are posted.
-                             */
-                            state: components["schemas"]["MeetingState"];
-                            /**
-                             * @description The start time, in the community's time zone.
-                             * @example 19:00
-                             */
-                            time: string;
-                            title: string;
-                        }[];
+                        items: components["schemas"]["MeetingSummary"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -26772,32 +27058,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /**
-                             * @description When the message reached this state. If the state is `waiting`, this is the earliest time of
-                             *     the next attempt.
-                             */
-                            at: components["schemas"]["DateTime"];
-                            /** @description Why sending failed. */
-                            because?: components["schemas"]["MessageFailure"];
-                            created_at: components["schemas"]["DateTime"];
-                            /**
-                             * Format: int64
-                             * @description The number of failed attempts so far. It is meaningful only while the message is waiting or
-                             *     being sent.
-                             */
-                            failures: number;
-                            id: string;
-                            /** @description The recipient's id. Missing if the message is a one-time code. */
-                            recipient?: string;
-                            /**
-                             * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
-                             *     the carrier, `delivered` to the phone, or `failed`.
-                             */
-                            state: components["schemas"]["MessageStatus"];
-                            /** @description The message's template, which shows what the message is about. */
-                            template: components["schemas"]["MessageTopic"];
-                        }[];
+                        items: components["schemas"]["Message"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -27080,20 +27341,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Whether the count has left every question undecided. */
-                            decided_nothing?: boolean;
-                            id: string;
-                            /**
-                             * @description Whether the voting period passed without voting being opened. The state stays `announced`
-                             *     until the poll is cancelled.
-                             */
-                            never_began?: boolean;
-                            /** @description The poll's state. */
-                            state: components["schemas"]["Phase"];
-                            /** @description The title, followed by the poll's scope if it covers only part of the community. */
-                            title: string;
-                        }[];
+                        items: components["schemas"]["PollInList"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -28740,50 +28988,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /** @description Missing if there is nothing to do. */
-                            action?: components["schemas"]["HomeAction"];
-                            building: string;
-                            /** @description When the valid slip was handed over. */
-                            delivered_at?: components["schemas"]["DateTime"];
-                            /** @description The name of the person who delivered the slip. */
-                            deliverer?: string;
-                            /** @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot. */
-                            delivery: components["schemas"]["SlipDeliveryState"];
-                            /**
-                             * @description Whether an unknown owner or an heir has to register before voting. If so, `name` is a
-                             *     placeholder.
-                             */
-                            is_owner_unknown?: boolean;
-                            /** @description Whether its tick cannot be removed, because voting has ended since it was entered. */
-                            is_tick_locked?: boolean;
-                            marks: components["schemas"]["HomeMark"][];
-                            /** @description Masked name. */
-                            name: string;
-                            /**
-                             * Format: int64
-                             * @description The voter's number on the roll.
-                             */
-                            number: number;
-                            /** @description Up to five of the voter's other flats, which share this ballot. */
-                            other_flats: components["schemas"]["Address"][];
-                            /** @description Missing once the home has taken part. */
-                            registration?: components["schemas"]["HomeRegistration"];
-                            /** @description The owner's outstanding online requests. Voting does not close a request. */
-                            requests?: components["schemas"]["DoorRequest"][];
-                            /** @example 501 */
-                            room: string;
-                            /** @description The serial on the slip's stub. For a replacement slip, it is missing until voting has ended. */
-                            serial?: string;
-                            /** @description The id of the voter's printed slip that is currently valid. */
-                            slip?: string;
-                            stair: string;
-                            state: components["schemas"]["HomeState"];
-                            /** @description The visits, oldest first, without withdrawn ones. */
-                            visits: components["schemas"]["Visit"][];
-                            /** @description `wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet. */
-                            wish?: components["schemas"]["VisitOutcome"];
-                        }[];
+                        items: components["schemas"]["VoterHome"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -28988,31 +29193,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /** @description The same flat as `room`, as a structured address. */
-                            address: components["schemas"]["Address"];
-                            /**
-                             * Format: int64
-                             * @description The voter's area in 0.01 m².
-                             */
-                            area: number;
-                            authority?: components["schemas"]["ProxyAuthority"];
-                            /** @description The folder that holds the authorisation's scans, at `…/documents/{folder}`. */
-                            folder: string;
-                            id: string;
-                            kind: components["schemas"]["MandateKind"];
-                            /** @description The name of the agent, or the names of the witnesses. */
-                            names: string;
-                            /**
-                             * Format: int64
-                             * @description The voter's number on the roll.
-                             */
-                            number: number;
-                            owner: string;
-                            recorded_at: components["schemas"]["DateTime"];
-                            room: string;
-                            state: components["schemas"]["MandateState"];
-                        }[];
+                        items: components["schemas"]["MandateShown"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -29382,21 +29563,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /** @description The flat as the sender entered it. */
-                            address: components["schemas"]["Address"];
-                            nomination: components["schemas"]["Nomination"];
-                            /**
-                             * @description The result of comparing the form with the roll.
-                             *
-                             *     - `ready`: the name and flat are on the roll.
-                             *     - `bulk`: they are on the roll, but many forms came from the same IP address.
-                             *     - `unmatched`: they are not on the roll.
-                             *     - `duplicate`: this owner already has a nomination.
-                             *     - `dismissed`: a reviewer has dismissed the form.
-                             */
-                            state: components["schemas"]["FormState"];
-                        }[];
+                        items: components["schemas"]["UncheckedForm"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -30048,17 +30215,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
-                            delivery?: boolean;
-                            /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
-                            digest?: string;
-                            frozen_at?: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The kind of notice. */
-                            kind: components["schemas"]["NoticeKind"];
-                            title: string;
-                        }[];
+                        items: components["schemas"]["NoticeInList"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -30534,17 +30691,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            at: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description SHA-256 of the photo, hexadecimal. */
-                            photo: string;
-                            place: string;
-                            recorded_at: components["schemas"]["DateTime"];
-                            /** @description The account that created this record. */
-                            recorded_by: string;
-                            seen: components["schemas"]["PostingSeen"];
-                        }[];
+                        items: components["schemas"]["Posting"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -30896,27 +31043,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: (components["schemas"]["ObjectionShown"] & {
-                            /** @description Whether the objection is unanswered and the objector has added to its text. */
-                            added_to: boolean;
-                            /** @description What the result is now waiting for, if anything. Only the response to an answer includes this. */
-                            awaiting?: components["schemas"]["Awaited"];
-                            /**
-                             * @description Whether the objection came after the announcement. If so, the answer can name the voters
-                             *     whose votes are in doubt.
-                             */
-                            late: boolean;
-                            /**
-                             * @description Whether this answer or an earlier one admitted a miscount. `miscount: false` cannot take that
-                             *     back, so it takes a ruling. Only the response to an answer includes this.
-                             */
-                            miscount?: boolean;
-                            /**
-                             * Format: int64
-                             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
-                             */
-                            version: number;
-                        })[];
+                        items: components["schemas"]["ObjectionListed"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -32170,21 +32297,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /** @description The address in `room`, split into its components. */
-                            address?: components["schemas"]["Address"];
-                            /** @description Why the paper ballot is invalid. */
-                            because?: components["schemas"]["InvalidReason"];
-                            /**
-                             * Format: int64
-                             * @description The voter's number on the roll.
-                             */
-                            number?: number;
-                            room?: string;
-                            /** @description The serial on the envelope: `ABCD-EFGH`. */
-                            serial: string;
-                            state: components["schemas"]["PaperState"];
-                        }[];
+                        items: components["schemas"]["PaperListed"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -33172,7 +33285,7 @@ export interface operations {
             };
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The community's id. */
@@ -34497,15 +34610,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The account's id. */
-                            account: string;
-                            name: string;
-                            named_at: components["schemas"]["DateTime"];
-                            /** @description The account that made the appointment. */
-                            named_by: string;
-                            role: components["schemas"]["Role"];
-                        }[];
+                        items: components["schemas"]["PollServing"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -36434,17 +36539,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            begun_at: components["schemas"]["DateTime"];
-                            /** @description The account that started the import. */
-                            begun_by: string;
-                            /** Format: date-time */
-                            ended_at?: string | null;
-                            id: string;
-                            /** @description The roll version that was created from this import. */
-                            roll?: string | null;
-                            state: components["schemas"]["ImportStatus"];
-                        }[];
+                        items: components["schemas"]["ImportListed"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -37103,18 +37198,7 @@ export interface operations {
                      */
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: (components["schemas"]["At"] & {
-                            /**
-                             * @description The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
-                             *     `owners_divided`, …
-                             */
-                            code: string;
-                            column: string;
-                            /** @description The content in the file; names, ID numbers and phone numbers are masked. */
-                            from: string;
-                            /** @description The corrected content. It is masked in the same way as the original content. */
-                            to: string;
-                        })[];
+                        items: components["schemas"]["CorrectedCell"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -37174,24 +37258,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: (components["schemas"]["At"] & {
-                            /** @description The actions that were applied to each row. */
-                            actions: components["schemas"]["ActionMade"][];
-                            /** @description The account that made the decision. */
-                            by: string;
-                            decided_at: components["schemas"]["DateTime"];
-                            /** @description The decision's id, which is needed to undo it. */
-                            id: string;
-                            /**
-                             * @description The names of the owners in the first row, masked as in the list of rows. Empty if the row
-                             *     was left out.
-                             */
-                            names: string[];
-                            reason?: string;
-                            /** @description Number of rows that the decision applies to. */
-                            rows: number;
-                            unit?: components["schemas"]["Address"] | null;
-                        })[];
+                        items: components["schemas"]["DecisionMade"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -37362,15 +37429,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: (components["schemas"]["At"] & {
-                            /** @description Decisions about the row. */
-                            decisions: components["schemas"]["DecisionTaken"][];
-                            /** @description The owners' names. Names of natural persons are masked unless `names=true` is set. */
-                            names: string[];
-                            /** @description Why the row needs a decision. */
-                            reasons: components["schemas"]["Reason"][];
-                            unit?: components["schemas"]["Address"] | null;
-                        })[];
+                        items: components["schemas"]["ImportRow"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -37754,20 +37813,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: (components["schemas"]["Address"] & {
-                            /**
-                             * Format: int64
-                             * @description The area in 0.01 m². Missing if the caller is a canvasser.
-                             */
-                            area_centi_m2?: number | null;
-                            /** @description The unit's id. It changes when anything about the unit changes. */
-                            id: string;
-                            /** @description The unit's stable path in the API, which survives a sale and an import. */
-                            link?: string;
-                            /** @description Masked names of the right holders. */
-                            names: string;
-                            use: components["schemas"]["UnitUse"];
-                        })[];
+                        items: components["schemas"]["RollUnit"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -37983,41 +38029,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /**
-                             * @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-                             *     before hashing. It can be `null` for an amendment that no poll has used, except when you get
-                             *     the version by its id.
-                             */
-                            digest: string | null;
-                            id: string;
-                            made_at: components["schemas"]["DateTime"];
-                            /** @description The account that created this version. */
-                            made_by: string;
-                            /** @description SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is. */
-                            masked_digest: string | null;
-                            /**
-                             * Format: int64
-                             * @description Version number, from 1.
-                             */
-                            number: number;
-                            origin: components["schemas"]["RollOrigin"];
-                            /** Format: int64 */
-                            parking: number;
-                            /** @description Whether the area of parking spaces is counted. */
-                            parking_counts: boolean;
-                            /**
-                             * Format: int64
-                             * @description The number of residential units. The next three fields count the units with other uses.
-                             */
-                            residential: number;
-                            /** Format: int64 */
-                            shops: number;
-                            /** Format: int64 */
-                            storage: number;
-                            with_parking: components["schemas"]["Weights"];
-                            without_parking: components["schemas"]["Weights"];
-                        }[];
+                        items: components["schemas"]["RollVersion"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -38091,12 +38103,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: (components["schemas"]["Address"] & {
-                            after?: components["schemas"]["UnitShown"] | null;
-                            before?: components["schemas"]["UnitShown"] | null;
-                            /** @description The names of the unit's properties that changed. */
-                            facets: components["schemas"]["RollFacet"][];
-                        })[];
+                        items: components["schemas"]["RollChange"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -38138,14 +38145,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            decision?: components["schemas"]["OverlapDecision"] | null;
-                            /** @description The id of this pair of voters. It is the same in every version that contains them. */
-                            pair: string;
-                            /** @description Masked names of the shared right holders. */
-                            shared: string[];
-                            voters: components["schemas"]["RollVoter"][];
-                        }[];
+                        items: components["schemas"]["Overlap"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -38320,23 +38320,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /** Format: int64 */
-                            area_centi_m2: number;
-                            /**
-                             * @description Whether the owner is unknown and has to register before voting. If so, `name` is a
-                             *     placeholder.
-                             */
-                            is_owner_unknown?: boolean;
-                            /** @description The masked name, such as `王**`. Multiple names are joined with `、`. */
-                            name: string;
-                            /**
-                             * Format: int32
-                             * @description The voter's number on the roll, starting at 1. Voters are ordered by their first unit.
-                             */
-                            number: number;
-                            units: components["schemas"]["RollVoterUnit"][];
-                        }[];
+                        items: components["schemas"]["RollVoter"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -38507,22 +38491,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The account's id. */
-                            account: string;
-                            /** @description The buildings assigned to a canvasser. */
-                            buildings: string[];
-                            login: string;
-                            name: string;
-                            /** @description Whether the person works for the property management company. */
-                            property_staff: boolean;
-                            role: components["schemas"]["Role"];
-                            /**
-                             * Format: int64
-                             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
-                             */
-                            version: number;
-                        }[];
+                        items: components["schemas"]["StaffMember"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -38719,29 +38688,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description When the copy is erased, unless erasure is on hold. Missing if there is no copy. */
-                            erase_at?: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The kind of an entry. */
-                            kind?: components["schemas"]["BoardEntryKind"];
-                            mark: components["schemas"]["TakeDownMark"];
-                            /**
-                             * Format: int64
-                             * @description The number of an entry or an issue.
-                             */
-                            number?: number;
-                            /**
-                             * Format: int64
-                             * @description The number of a comment, or the position of a reply. 0 for the subject itself.
-                             */
-                            part: number;
-                            subject: components["schemas"]["TakeDownSubject"];
-                            /** @description The id of the entry, list, petition or issue. */
-                            subject_id: string;
-                            /** @description The subject's public title or summary. Empty for an entry whose text was taken down. */
-                            title: string;
-                        }[];
+                        items: components["schemas"]["TakeDownItem"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -39068,58 +39015,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Present and true if the term has ended because its election was annulled. */
-                            annulled?: boolean;
-                            /**
-                             * @description A warning about the election that started the term: its result was partial, or the first
-                             *     assembly has not adopted its rules yet. Only the current term has one.
-                             */
-                            election_warning?: components["schemas"]["Words"];
-                            /**
-                             * Format: date
-                             * @description The last day of the term.
-                             */
-                            ends_on: string;
-                            /** @description The membership changes, oldest first. */
-                            events: components["schemas"]["TermEvent"][];
-                            has_ended: boolean;
-                            id: string;
-                            /**
-                             * @description All members, former members and alternates. Alternates are in the order in which they fill
-                             *     vacancies.
-                             */
-                            members: components["schemas"]["TermMember"][];
-                            /** @description The id of the newest notice on the community's board that lists the members. */
-                            notice?: string;
-                            /**
-                             * Format: int64
-                             * @description The term's number among the terms recorded in this service. The current term has the highest
-                             *     number.
-                             */
-                            number: number;
-                            /** @description Present only for the current term. */
-                            outlook?: components["schemas"]["TermOutlook"];
-                            /**
-                             * @description The id of the poll that elected the committee. Missing if it was elected outside this
-                             *     service.
-                             */
-                            poll?: string;
-                            /** Format: int32 */
-                            seats: number;
-                            /** Format: date */
-                            starts_on: string;
-                            /**
-                             * @description Whether the committee itself entered this term, extended it or added a member, without
-                             *     confirmation from a supervisor (未经街道确认).
-                             */
-                            unconfirmed: boolean;
-                            /**
-                             * Format: int64
-                             * @description The current version. Put it in quotation marks when you send it in `If-Match`.
-                             */
-                            version: number;
-                        }[];
+                        items: components["schemas"]["Term"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -39610,19 +39506,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            created_at: components["schemas"]["DateTime"];
-                            /** @description Missing unless the last attempt failed. */
-                            failure?: components["schemas"]["WebhookFailure"];
-                            id: string;
-                            /** @description The URL's scheme, host and port. The rest is not shown, because it may hold a secret. */
-                            origin: string;
-                            /**
-                             * Format: int64
-                             * @description The number of events that have not been delivered yet.
-                             */
-                            waiting: number;
-                        }[];
+                        items: components["schemas"]["Webhook"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -40299,24 +40183,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The network address. */
-                            address?: string;
-                            at: components["schemas"]["DateTime"];
-                            /** @description The beginning of the client's `User-Agent`. */
-                            client?: string;
-                            /** @description Whether this sign-in started the caller's current session. */
-                            current: boolean;
-                            /**
-                             * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
-                             *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
-                             *     More kinds may be added later.
-                             */
-                            event: components["schemas"]["SignInEvent"];
-                            id: string;
-                            /** @description The login name. Missing if it did not match any account. */
-                            login?: string;
-                        }[];
+                        items: components["schemas"]["SignInEntry"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -40352,24 +40219,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            created_at: components["schemas"]["DateTime"];
-                            /** @description Missing if the token never expires. */
-                            expires_at?: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The login of the account that owns the token. */
-                            login: string;
-                            /** @description The name of the API client that uses the token. */
-                            name: string;
-                            /** @description Whether the token is limited to the operations that accept read-only tokens. */
-                            read_only?: boolean;
-                            /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
-                            scopes?: components["schemas"]["TokenScope"][];
-                            /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
-                            sign_in_only?: boolean;
-                            /** @description When the token was last used, to within an hour. Missing if it has never been used. */
-                            used_at?: components["schemas"]["DateTime"];
-                        }[];
+                        items: components["schemas"]["ProgramToken"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -40565,15 +40415,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The address at which owners can visit the office. */
-                            address?: string;
-                            /** @description The id of a subdistrict office's district. */
-                            district?: string;
-                            id: string;
-                            kind: components["schemas"]["OfficeKind"];
-                            name: string;
-                        }[];
+                        items: components["schemas"]["SupervisingOffice"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -40761,19 +40603,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            buildings: string[];
-                            expires_at: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The account that created the invitation. Missing if it was created on the command line. */
-                            invited_by?: string | null;
-                            /** @description The name of the invited person, if given. */
-                            name?: string;
-                            /** @description The poll to which an invited canvasser is appointed. */
-                            poll?: string;
-                            role: components["schemas"]["InvitedRole"];
-                            state: components["schemas"]["InvitationState"];
-                        }[];
+                        items: components["schemas"]["Invitation"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -40890,66 +40720,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /**
-                             * @description The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
-                             *     their phone number and logs the access.
-                             */
-                            chair?: string;
-                            /**
-                             * @description Whether a chair has a valid invitation but has not joined yet. False if the community has a
-                             *     chair.
-                             */
-                            chair_invited: boolean;
-                            /** @description Why the committee cannot work normally, if so. The community then needs attention. */
-                            committee_problem?: components["schemas"]["CommitteeProblem"];
-                            /** @description The community's id. */
-                            community: string;
-                            has_chair: boolean;
-                            /** @description Whether there is a submitted petition that the supervisors have not marked as handled. */
-                            has_petition: boolean;
-                            /** @description Whether a committee change is awaiting a supervisor's confirmation. Missing if false. */
-                            has_term_proposal?: boolean;
-                            name: string;
-                            /** @description The next deadline that is not overdue. */
-                            next?: components["schemas"]["OverviewDate"];
-                            /** @description The id of the oldest active poll that has an unanswered objection. */
-                            objected_poll?: string;
-                            /**
-                             * Format: int64
-                             * @description The number of unanswered objections in the active polls.
-                             */
-                            objections: number;
-                            /** @description The other active polls: open polls first, then newest first. */
-                            other_polls: components["schemas"]["OverviewPoll"][];
-                            /** @description The overdue deadlines, earliest first. */
-                            overdue: components["schemas"]["OverviewDate"][];
-                            /**
-                             * Format: int64
-                             * @description The number of owners on the newest roll. Missing if there is no roll.
-                             */
-                            owners?: number;
-                            /**
-                             * @description The poll that is open for voting, or else the newest active poll. A poll is active until it
-                             *     is filed or cancelled.
-                             */
-                            poll?: components["schemas"]["OverviewPoll"];
-                            /** @description The number of active polls. */
-                            polls: number;
-                            /** @description The name of the community's subdistrict office. */
-                            street: string;
-                            /**
-                             * @description The community's main tasks, most urgent first. They cover legal duties, anything that blocks
-                             *     a poll's opening or result, objections, issues, and a missing chair or roll. For the full
-                             *     list, use `GET /api/v1/communities/{community}/tasks`.
-                             */
-                            tasks: components["schemas"]["EstateTask"][];
-                            /**
-                             * Format: date
-                             * @description The last day of the committee's term. Missing if no committee is recorded.
-                             */
-                            term_ends_on?: string;
-                        }[];
+                        items: components["schemas"]["OverviewRow"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
@@ -40993,12 +40764,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The account's id. */
-                            account: string;
-                            login: string;
-                            name: string;
-                        }[];
+                        items: components["schemas"]["OfficeStaffMember"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -41685,11 +41451,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            address: string;
-                            id: string;
-                            name: string;
-                        }[];
+                        items: components["schemas"]["CommunityInList"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -41757,36 +41519,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Whether the entry reports a final cost above the approved amount. */
-                            above_vote: boolean;
-                            /** @description Whether a later correction replaces this item. */
-                            corrected: boolean;
-                            /** @description Present and true if this entry corrects an earlier one, which often has the same title. */
-                            correction?: boolean;
-                            digest: string;
-                            /** @description The entry's id. Missing for a poll's notice. */
-                            id?: string;
-                            kind: components["schemas"]["BoardEntryKind"];
-                            /** @description Who wrote the entry. Missing for a poll's notice. */
-                            origin?: components["schemas"]["BoardOrigin"];
-                            /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
-                            poll?: string;
-                            /** @description Whether this item announces or corrects a poll's result. */
-                            poll_result: boolean;
-                            /** @description For a poll's notice, the poll's title. Present with `poll`. */
-                            poll_title?: string;
-                            posted_at: components["schemas"]["DateTime"];
-                            /** @description The role of the person who entered the item on behalf of another body (代录). */
-                            relayed_by?: components["schemas"]["Enterer"];
-                            /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
-                            signer?: string;
-                            state: components["schemas"]["BoardEntryState"];
-                            /** @description The title. Empty if the entry was taken down, unless the service generated it. */
-                            title: string;
-                            /** @description Whether this is a manually written entry that resembles the result of a vote. */
-                            typed_result: boolean;
-                        }[];
+                        items: components["schemas"]["BoardLine"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -41884,7 +41617,7 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The community's id. */
@@ -42904,7 +42637,7 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The community's id. */
@@ -43852,20 +43585,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Whether the count has left every question undecided. */
-                            decided_nothing?: boolean;
-                            id: string;
-                            /**
-                             * @description Whether the voting period passed without voting being opened. The state stays `announced`
-                             *     until the poll is cancelled.
-                             */
-                            never_began?: boolean;
-                            /** @description The poll's state. */
-                            state: components["schemas"]["Phase"];
-                            /** @description The title, followed by the poll's scope if it covers only part of the community. */
-                            title: string;
-                        }[];
+                        items: components["schemas"]["PollInList"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -44344,13 +44064,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            community_name: string;
-                            id: string;
-                            /** @description The poll's state. */
-                            state: components["schemas"]["Phase"];
-                            title: string;
-                        }[];
+                        items: components["schemas"]["PublicPollInList"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -44481,7 +44195,7 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The poll's id. */
@@ -44525,7 +44239,7 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The poll's id. */
@@ -45876,14 +45590,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The entry's canonical JSON. Missing until voting has ended. */
-                            entry?: string;
-                            /** @description The entry's hash in the Merkle tree. */
-                            hash: string;
-                            /** Format: int64 */
-                            index: number;
-                        }[];
+                        items: components["schemas"]["Entry"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -46403,17 +46110,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
-                            delivery?: boolean;
-                            /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
-                            digest?: string;
-                            frozen_at?: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The kind of notice. */
-                            kind: components["schemas"]["NoticeKind"];
-                            title: string;
-                        }[];
+                        items: components["schemas"]["NoticeInList"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -46451,23 +46148,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            about: components["schemas"]["ObjectionTopic"];
-                            /** @description The answer. Missing until the objection is answered. */
-                            answer?: components["schemas"]["AnswerShown"];
-                            at: components["schemas"]["DateTime"];
-                            /** @description The objector's masked name, for example `王**`. */
-                            name: string;
-                            /** Format: int64 */
-                            number: number;
-                            /** @description The poll's state when the objection was submitted. */
-                            state: components["schemas"]["Phase"];
-                            /**
-                             * @description When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
-                             *     anyway, this field is omitted.
-                             */
-                            withdrawn_at?: components["schemas"]["DateTime"];
-                        }[];
+                        items: components["schemas"]["ObjectionShown"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -46756,7 +46437,7 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The poll's id. */
@@ -46831,7 +46512,7 @@ export interface operations {
             };
             header?: {
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path: {
                 /** @description The poll's id. */
@@ -47508,25 +47189,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description What the step did. */
-                            action: components["schemas"]["StepAction"];
-                            at: components["schemas"]["DateTime"];
-                            /**
-                             * @description The reason for shortening a legal period. If several were shortened, each has its own line
-                             *     with the period's Chinese name.
-                             */
-                            override_reason?: string;
-                            /** @description The reason for going back to an earlier state, or for cancelling. */
-                            reason?: string;
-                            /**
-                             * Format: int64
-                             * @description The poll's round number after the step.
-                             */
-                            round: number;
-                            /** @description The poll's state after the step. */
-                            state: components["schemas"]["Phase"];
-                        }[];
+                        items: components["schemas"]["StepTaken"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -48041,7 +47704,7 @@ export interface operations {
                 /** @description The part of the trustee's link after `#` */
                 "Yepiao-Secret": string;
                 /** @description A single range of bytes */
-                Range?: string | null;
+                Range?: string;
             };
             path?: never;
             cookie?: never;
@@ -48841,24 +48504,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            /** @description The network address. */
-                            address?: string;
-                            at: components["schemas"]["DateTime"];
-                            /** @description The beginning of the client's `User-Agent`. */
-                            client?: string;
-                            /** @description Whether this sign-in started the caller's current session. */
-                            current: boolean;
-                            /**
-                             * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
-                             *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
-                             *     More kinds may be added later.
-                             */
-                            event: components["schemas"]["SignInEvent"];
-                            id: string;
-                            /** @description The login name. Missing if it did not match any account. */
-                            login?: string;
-                        }[];
+                        items: components["schemas"]["SignInEntry"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -48929,24 +48575,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         /** @description The items, in a fixed order. */
-                        items: {
-                            created_at: components["schemas"]["DateTime"];
-                            /** @description Missing if the token never expires. */
-                            expires_at?: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description The login of the account that owns the token. */
-                            login: string;
-                            /** @description The name of the API client that uses the token. */
-                            name: string;
-                            /** @description Whether the token is limited to the operations that accept read-only tokens. */
-                            read_only?: boolean;
-                            /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
-                            scopes?: components["schemas"]["TokenScope"][];
-                            /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
-                            sign_in_only?: boolean;
-                            /** @description When the token was last used, to within an hour. Missing if it has never been used. */
-                            used_at?: components["schemas"]["DateTime"];
-                        }[];
+                        items: components["schemas"]["ProgramToken"][];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
@@ -49021,29 +48650,7 @@ export interface operations {
                         /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
-                        items: {
-                            /** @description The community's id. */
-                            id: string;
-                            name: string;
-                            /** @description The limits that were set for this community alone. */
-                            own_limits: components["schemas"]["LimitName"][];
-                            /** Format: int64 */
-                            quota_bytes: number;
-                            /** Format: int64 */
-                            sent_in_month: number;
-                            /** Format: int64 */
-                            sent_today: number;
-                            /**
-                             * Format: int64
-                             * @description The community's daily limit.
-                             */
-                            sms_per_day: number;
-                            /**
-                             * Format: int64
-                             * @description The size of its files, photos and open imports.
-                             */
-                            stored_bytes: number;
-                        }[];
+                        items: components["schemas"]["CommunityUsageView"][];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
                          *     page.
