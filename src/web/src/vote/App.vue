@@ -5,11 +5,11 @@ import { computed, onMounted, ref, shallowRef, watch, type Component } from 'vue
 import { wordsOf } from '../base/aloud.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
+import GoRow from '../base/parts/GoRow.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
 import { quiet } from '../base/speech.ts';
 import { AsideScreen, ballotScreens, CheckScreen, DenialScreen, loadAhead, loadBallotScreens, ReminderPart } from './later.ts';
 import FactorScreen from './parts/FactorScreen.vue';
-import GoButton from './parts/GoButton.vue';
 import TitleLine from './parts/TitleLine.vue';
 import TroubleScreen from './parts/TroubleScreen.vue';
 import WhoseScreen from './parts/WhoseScreen.vue';
@@ -96,10 +96,10 @@ async function openRemote(): Promise<void> {
         <p role="status"><span class="wheel" aria-hidden="true"></span></p>
       </template>
       <div v-if="asides" class="ways">
-        <GoButton v-if="paper" :icon="Mail" @click="state.aside = 'paper'">{{ say(W.paper) }}</GoButton>
-        <GoButton v-if="!isOver" :icon="Phone" @click="state.aside = 'help'">{{ say(W.help) }}</GoButton>
+        <GoRow v-if="paper" :icon="Mail" :label="W.paper" @click="state.aside = 'paper'" />
+        <GoRow v-if="!isOver" :icon="Phone" :label="W.help" @click="state.aside = 'help'" />
         <ReminderPart v-if="state.screen === 'whose' && !state.session?.counts" />
-        <GoButton v-if="['whose', 'review'].includes(state.screen)" :icon="Eye" @click="state.aside = 'secrecy'">{{ say(W.secrecy) }}</GoButton>
+        <GoRow v-if="['whose', 'review'].includes(state.screen)" :icon="Eye" :label="W.secrecy" @click="state.aside = 'secrecy'" />
         <button v-if="chosen" type="button" class="quiet" @click="clearChoices">{{ say(W.clear) }}</button>
         <button v-if="state.session && state.screen !== 'whose'" type="button" class="quiet" @click="state.aside = 'leaving'">{{ say(W.leave) }}</button>
       </div>

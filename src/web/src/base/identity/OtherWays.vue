@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The fallback options for when no SMS code arrives. Every code screen shows them, and can add advice in the slot. */
-import { ChevronRight, Mail, MapPin, Smartphone } from 'lucide';
+import { Mail, MapPin, Smartphone } from 'lucide';
 import { computed, useId } from 'vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { fetchJson } from '../api.ts';
-import AppIcon from '../parts/AppIcon.vue';
+import GoRow from '../parts/GoRow.vue';
 import { useQuery, type Schema } from '../query.ts';
 import type { FallbackOption } from './identity.ts';
 import './other-ways.css';
@@ -74,12 +74,9 @@ const linkTo = (screen: string): string =>
     <h2 :id="titleId">{{ t(TEXTS.title) }}</h2>
     <p v-if="typed" id="check-typed" class="small typed">{{ t(TEXTS[typed]) }}</p>
     <slot />
-    <a v-for="{ screen, icon, name, hint } in links" :key="screen" class="go" :href="linkTo(screen)">
-      <AppIcon :icon="icon" />
-      <span class="grow">{{ t(name) }}</span>
+    <GoRow v-for="{ screen, icon, name, hint } in links" :key="screen" :icon="icon" :label="name" :href="linkTo(screen)">
       <span v-if="hint" class="soft small">{{ t(hint) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
   </section>
   <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">
     {{ t(TEXTS.call(helper.name)) }}

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Asks which owner is using the phone, when it remembers several family members. */
-import { ChevronRight, UserPlus } from 'lucide';
+import { UserPlus } from 'lucide';
 import { shallowRef, useTemplateRef } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { room } from '../figures.ts';
-import AppIcon from '../parts/AppIcon.vue';
+import GoRow from '../parts/GoRow.vue';
 import type { SignedInOwner } from './session.ts';
 import { useStep } from './step.ts';
 
@@ -21,19 +21,14 @@ useStep(shallowRef({ heading: HEADING }), useTemplateRef<HTMLElement>('title'));
     <h1 ref="title" tabindex="-1">{{ t(HEADING) }}</h1>
     <slot />
     <div class="card lines">
-      <button v-for="owner in owners" :key="owner.id" type="button" class="go" @click="$emit('choose', owner.id)">
+      <GoRow v-for="owner in owners" :key="owner.id" @click="$emit('choose', owner.id)">
         <span class="grow">
           <b lang="zh-CN">{{ owner.name }}</b>
           <br />
           <span class="small soft">{{ t(room(owner.unit)) }}</span>
         </span>
-        <AppIcon :icon="ChevronRight" />
-      </button>
-      <button type="button" class="go" @click="$emit('add')">
-        <AppIcon :icon="UserPlus" />
-        <span class="grow">{{ t(SOMEBODY_ELSE) }}</span>
-        <AppIcon :icon="ChevronRight" />
-      </button>
+      </GoRow>
+      <GoRow :icon="UserPlus" :label="SOMEBODY_ELSE" @click="$emit('add')" />
     </div>
   </div>
 </template>

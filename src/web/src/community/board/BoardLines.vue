@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** Lists the board's items. Each links to its entry, or to a poll's notice. */
-import { ChevronRight } from 'lucide';
 import {
   OVER_APPROVED_AMOUNT,
   CORRECTED,
@@ -14,7 +13,7 @@ import {
   type BoardItem,
 } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -27,12 +26,7 @@ const isOfCancelledPoll = ({ poll }: BoardItem): boolean =>
 </script>
 
 <template>
-  <a
-    v-for="line in lines"
-    :key="line.digest"
-    class="go"
-    :href="line.id ? linkTo('board', line.id) : pollNoticeUrl(line)"
-  >
+  <GoRow v-for="line in lines" :key="line.digest" :href="line.id ? linkTo('board', line.id) : pollNoticeUrl(line)">
     <span class="grow">
       <span v-if="!line.title" class="soft">{{ t(TAKEN_DOWN) }}</span>
       <span v-else lang="zh-CN">{{ getItemTitle(line) }}</span>
@@ -49,6 +43,5 @@ const isOfCancelledPoll = ({ poll }: BoardItem): boolean =>
         <span v-if="line.corrected" class="tag warn">{{ t(CORRECTED) }}</span>
       </span>
     </span>
-    <AppIcon :icon="ChevronRight" />
-  </a>
+  </GoRow>
 </template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Links from the community's home screen to its committee, if it has one. */
-import { ChevronRight, Users } from 'lucide';
+import { Users } from 'lucide';
 import { describeEnded, UNCONFIRMED } from '../../base/committee.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -13,13 +13,11 @@ const NAME = bilingual('业委会', 'Committee');
 </script>
 
 <template>
-  <a v-if="termQuery.value" class="go" :href="linkTo('committee')">
-    <AppIcon :icon="Users" />
+  <GoRow v-if="termQuery.value" :icon="Users" :href="linkTo('committee')">
     <span class="grow">
       {{ t(NAME) }}
       <span v-if="termQuery.value.has_ended" class="tag warn">{{ t(describeEnded(termQuery.value)) }}</span>
       <span v-else-if="termQuery.value.unconfirmed" class="tag warn">{{ t(UNCONFIRMED) }}</span>
     </span>
-    <AppIcon :icon="ChevronRight" />
-  </a>
+  </GoRow>
 </template>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** The owners' committee (业委会): its term, members, alternates and changes of membership. */
-import { ChevronRight } from 'lucide';
 import {
   ABOUT_ELECTION,
   BELOW_MINIMUM,
@@ -11,8 +10,8 @@ import {
   TERM_ANNULLED,
 } from '../../base/committee.ts';
 import { building, dayNamed } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -85,14 +84,13 @@ const TEXTS = {
       </section>
       <section v-if="term.changes.length > 0" class="card lines">
         <div class="card-head"><h2>{{ t(TEXTS.changes) }}</h2></div>
-        <a v-for="change in term.changes" :key="change.notice" class="go" :href="linkTo('board', change.notice)">
+        <GoRow v-for="change in term.changes" :key="change.notice" :href="linkTo('board', change.notice)">
           <span class="grow">
             <span lang="zh-CN">{{ change.name }}</span>
             {{ t(change.left ? TEXTS.leftSeat : TEXTS.tookSeat) }}
             <span class="soft below">{{ t(dayNamed(change.day)) }}</span>
           </span>
-          <AppIcon :icon="ChevronRight" />
-        </a>
+        </GoRow>
       </section>
       <p v-if="term.poll"><a :href="`/p/${term.poll}#/result`">{{ t(TEXTS.election) }}</a></p>
       <p v-else class="soft">{{ t(TEXTS.electedElsewhere) }}</p>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The community's home screen, with current actions, permanent links, and the latest notices, issues and accounts. */
-import { ChevronRight, Smartphone, SquarePen, Wrench } from 'lucide';
+import { Smartphone, SquarePen, Wrench } from 'lucide';
 import { computed, watch } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { count } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -97,22 +97,10 @@ const TEXTS = {
   <component :is="toComponent(loadRegistrations)" :community="community.id" />
   <component :is="toComponent(loadRunning)" :community="community" is-first-screen />
   <div class="card lines">
-    <a class="go" href="#/issues/new">
-      <AppIcon :icon="Wrench" />
-      <span class="grow">{{ t(TEXTS.raise) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    <GoRow :icon="Wrench" :label="TEXTS.raise" href="#/issues/new" />
     <component :is="toComponent(loadCommittee)" />
-    <a class="go" href="#/phone">
-      <AppIcon :icon="Smartphone" />
-      <span class="grow">{{ t(PAGE_TEXTS.changePhone) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
-    <a class="go" href="#/register">
-      <AppIcon :icon="SquarePen" />
-      <span class="grow">{{ t(PAGE_TEXTS.register) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    <GoRow :icon="Smartphone" :label="PAGE_TEXTS.changePhone" href="#/phone" />
+    <GoRow :icon="SquarePen" :label="PAGE_TEXTS.register" href="#/register" />
   </div>
   <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
     <div class="card-head">

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** Shows one issue: the responsible party, the due date, the replies, and any linked meeting, list or poll. */
-import { ChevronRight } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
 import { day, dayNamed } from '../../base/figures.ts';
 import { useSession } from '../../base/identity/session.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import { orNone, useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
@@ -86,20 +85,15 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         <p class="small soft">{{ t(OWN.onlyOwners) }}</p>
       </template>
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
-        <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`">
-          <span class="grow">{{ t(TEXTS.toList) }}</span>
-          <AppIcon :icon="ChevronRight" />
-        </a>
+        <GoRow v-if="issue.list" :label="TEXTS.toList" :href="`#/lists/${issue.list}`" />
         <template v-for="link in issue.links" :key="link.id">
           <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go">
             <span class="grow">{{ t(LINK_LABELS[link.kind]) }}</span>
             <span class="soft">{{ t(STAGES[link.stage]) }}</span>
           </div>
-          <a v-else class="go" :href="linkUrl(link)">
-            <span class="grow">{{ t(LINK_LABELS[link.kind]) }}</span>
+          <GoRow v-else :label="LINK_LABELS[link.kind]" :href="linkUrl(link)">
             <span class="soft">{{ t(STAGES[link.stage]) }}</span>
-            <AppIcon :icon="ChevronRight" />
-          </a>
+          </GoRow>
         </template>
       </div>
       <template v-for="{ id, stage, entry } in issue.links" :key="id">

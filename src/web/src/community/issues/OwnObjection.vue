@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** Shows an owner's objection to a poll, with its status, the answer and their original message. */
-import { ChevronRight } from 'lucide';
 import { day } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { ABOUT, W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
@@ -44,10 +43,7 @@ const objectionQuery = useQuery(
       />
     </template>
     <div class="card lines">
-      <a class="go" :href="`/p/${poll}#/objections`">
-        <span class="grow">{{ t(OBJECTION_TEXTS.list) }}</span>
-        <AppIcon :icon="ChevronRight" />
-      </a>
+      <GoRow :label="OBJECTION_TEXTS.list" :href="`/p/${poll}#/objections`" />
     </div>
   </AskedPart>
 </template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Lets the owner sign out or switch to another family member. */
-import { ChevronRight, LogOut, ShieldOff, Users } from 'lucide';
+import { LogOut, ShieldOff, Users } from 'lucide';
 import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { useHead } from '../../base/frame.ts';
 import { findByName, forgetRegistration, listRegistrations } from '../../base/identity/registrations.ts';
 import { useSession } from '../../base/identity/session.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -45,30 +45,22 @@ function changeOwner(): void {
 <template>
   <h1 tabindex="-1">{{ t(bilingual(`现在是${name}`, `Signed in as ${name}`)) }}</h1>
   <div class="card lines">
-    <button type="button" class="go" @click="changeOwner">
-      <AppIcon :icon="Users" />
-      <span class="grow">{{ t(TEXTS.otherPerson) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </button>
+    <GoRow :icon="Users" :label="TEXTS.otherPerson" @click="changeOwner" />
   </div>
   <label v-if="registration.value" class="choice small">
     <input v-model="forgetsRegistration" type="checkbox" />
     <span>{{ t(TEXTS.alsoForget) }}</span>
   </label>
   <div class="card lines">
-    <button type="button" class="go" :disabled="sending" @click="signOut">
-      <AppIcon :icon="LogOut" />
+    <GoRow :icon="LogOut" :disabled="sending" @click="signOut">
       <span class="grow">
         {{ t(TEXTS.signOut) }}
         <span class="soft below">{{ t(hint) }}</span>
       </span>
-      <AppIcon :icon="ChevronRight" />
-    </button>
-    <a class="go" :href="linkTo('me', 'leave-all')">
-      <AppIcon :icon="ShieldOff" />
+    </GoRow>
+    <GoRow :icon="ShieldOff" :href="linkTo('me', 'leave-all')">
       <span class="grow">{{ t(TEXTS.signOutAll) }} <span class="soft below">{{ t(TEXTS.signOutAllHint) }}</span></span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
   </div>
   <FormProblem :problem="problem" />
 </template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** A link to a petition, as one row of a card. */
-import { ChevronRight } from 'lucide';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { STATES, TITLES, type Petition } from '../../base/petition.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -13,7 +12,7 @@ const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…
 </script>
 
 <template>
-  <a class="go" :href="linkTo('petitions', petition.id)">
+  <GoRow :href="linkTo('petitions', petition.id)">
     <span class="grow">
       <b>{{ t(TITLES[petition.kind]) }}</b>
       <span v-if="petition.text" class="soft below" lang="zh-CN">{{ shorten(petition.text) }}</span>
@@ -24,6 +23,5 @@ const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…
         {{ t(describeEnd(petition)) }}
       </span>
     </span>
-    <AppIcon :icon="ChevronRight" />
-  </a>
+  </GoRow>
 </template>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Lists the petitions that were handed in, with a link to open a new one. */
-import { ChevronRight } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
@@ -18,18 +17,13 @@ const petitionsQuery = useQuery(() => fetchJson(path('petitions')));
 <template>
   <section class="card lines">
     <div class="card-head"><h2>{{ t(TEXTS.petitions) }}</h2></div>
-    <a v-for="id in listPetitionsWithQueue()" :key="id" class="go" :href="linkTo('petitions', id)">
+    <GoRow v-for="id in listPetitionsWithQueue()" :key="id" :href="linkTo('petitions', id)">
       <b class="grow is-warn">{{ t(describeQueueSize(listQueued(id).length)) }}</b>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
     <PetitionLink v-for="petition in petitionsQuery.value?.items" :key="petition.id" :petition="petition" />
-    <a class="go" :href="linkTo('petitions', 'new')">
+    <GoRow :href="linkTo('petitions', 'new')">
       <span class="grow"><b>{{ t(TEXTS.startPetition) }}</b> <span class="soft below">{{ t(TEXTS.intro) }}</span></span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
-    <a class="go" :href="linkTo('petitions', 'mine')">
-      <span class="grow">{{ t(TEXTS.myPetitions) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
+    <GoRow :label="TEXTS.myPetitions" :href="linkTo('petitions', 'mine')" />
   </section>
 </template>

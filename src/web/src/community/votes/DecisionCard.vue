@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Shows a poll's result, with links to its certificate, its record and the verifier. */
-import { Check, ChevronRight, Minus } from 'lucide';
+import { Check, Minus } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
 import { day } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { orNone, useQuery } from '../../base/query.ts';
 import { DECIDED_NOTHING } from '../../base/undecided.ts';
 import { bilingual, t } from '../../i18n/index.ts';
@@ -76,9 +77,8 @@ const EVIDENCE_LINKS = [
         </span>
       </a>
     </AskedPart>
-    <a v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="go small" :href="href">
+    <GoRow v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="small" :href="href">
       <span class="grow soft">{{ t(name) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
   </section>
 </template>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** The votes tab: running polls and lists, followed by past decisions. */
-import { ChevronRight } from 'lucide';
 import { computed, ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { TAB_NAMES } from '../../base/tabs.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import type { Community } from '../community.ts';
@@ -41,9 +40,8 @@ const TEXTS = {
     {{ t(TEXTS.showMore) }}
   </button>
   <FoldPart v-if="cancelled.length > 0" :title="t(TEXTS.cancelled)">
-    <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`">
+    <GoRow v-for="{ id, title } in cancelled" :key="id" :href="`/p/${id}`">
       <span class="grow" lang="zh-CN">{{ title }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
   </FoldPart>
 </template>

@@ -3,11 +3,10 @@
  * Help for owners who are away, prefer paper or have lost their slip. If the URL names a poll, it shows the request
  * form. Otherwise, it links to the current polls and explains how to respond to consultations.
  */
-import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import { loadOffer } from '../../base/identity/check/offer.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import type { Way } from '../../base/requests/request.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
@@ -116,23 +115,16 @@ useHead(() => ({ title: topic.title }));
   <template v-else>
     <section v-if="runningPolls.length > 0" class="card lines">
       <div class="card-head"><h2>{{ t(TEXTS.polls) }}</h2></div>
-      <a v-for="{ id, title } in runningPolls" :key="id" class="go" :href="linkTo(screen, id)">
+      <GoRow v-for="{ id, title } in runningPolls" :key="id" :href="linkTo(screen, id)">
         <span class="grow" lang="zh-CN">{{ title }}</span>
-        <AppIcon :icon="ChevronRight" />
-      </a>
+      </GoRow>
     </section>
     <p v-else-if="topic === SLIP" class="card">{{ t(TEXTS.noPoll) }}</p>
     <section v-if="topic.inLists.length > 0" class="card">
       <h2>{{ t(TEXTS.lists) }}</h2>
       <p v-for="line in topic.inLists" :key="line.en">{{ t(line) }}</p>
-      <a v-if="topic === AWAY" class="go" :href="linkTo('phone')">
-        <span class="grow">{{ t(TEXTS.changePhone) }}</span>
-        <AppIcon :icon="ChevronRight" />
-      </a>
-      <a class="go" :href="linkTo('issues', 'new')">
-        <span class="grow">{{ t(TEXTS.requestContact) }}</span>
-        <AppIcon :icon="ChevronRight" />
-      </a>
+      <GoRow v-if="topic === AWAY" :label="TEXTS.changePhone" :href="linkTo('phone')" />
+      <GoRow :label="TEXTS.requestContact" :href="linkTo('issues', 'new')" />
     </section>
   </template>
 </template>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Finds the registrations submitted with a phone number, after verifying the number by SMS. */
-import { ChevronRight } from 'lucide';
 import { reactive, shallowRef } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
 import type { IdentityProof } from '../../base/identity/identity.ts';
 import IdentityForm from '../../base/identity/IdentityForm.vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
@@ -40,17 +39,9 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     <FocusedHeading>{{ t(TEXTS.findHeading) }}</FocusedHeading>
     <p v-if="pass.claims.length === 0" class="panel">{{ t(TEXTS.findNone) }}</p>
     <div v-else class="card lines">
-      <button
-        v-for="claim in pass.claims"
-        :key="claim.number"
-        type="button"
-        class="go"
-        @click="emit('found', { number: claim.number, secret: pass.secret }, true)"
-      >
-        <span class="grow">{{ t(toCardRow(claim).title) }}</span>
+      <GoRow v-for="claim in pass.claims" :key="claim.number" :label="toCardRow(claim).title" @click="emit('found', { number: claim.number, secret: pass.secret }, true)">
         <span class="soft small">{{ t(CLAIM_STATES[claim.state]) }}</span>
-        <AppIcon :icon="ChevronRight" />
-      </button>
+      </GoRow>
     </div>
   </template>
   <template v-else-if="!hasSms()">

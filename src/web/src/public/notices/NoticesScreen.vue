@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** The frozen notices; one of them, if its digest stands in the address. */
-import { ChevronRight } from 'lucide';
 import { json } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
 import { query, type Page, type RowOf } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
+import GoRow from '../../base/parts/GoRow.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import OneNotice from './OneNotice.vue';
@@ -35,14 +34,13 @@ function isReissued(row: Row, rows: readonly Row[]): boolean {
     <MoreRows :page="page">
       <template #default="{ rows }">
         <div class="card lines notices">
-          <a v-for="row in rows" :key="row.digest ?? row.title" class="go" :href="linkTo('notices', row.digest)">
+          <GoRow v-for="row in rows" :key="row.digest ?? row.title" :href="linkTo('notices', row.digest)">
             <span class="grow">
               <b lang="zh-CN">{{ row.title }}</b>
               <span v-if="isReissued(row, rows)" class="soft below"><b class="is-warn">{{ say(W.reissued) }}</b></span>
               <span class="soft below">{{ kindOf(row) }} <span v-if="row.frozen_at" class="keep">{{ say(day(row.frozen_at)) }}</span></span>
             </span>
-            <AppIcon :icon="ChevronRight" />
-          </a>
+          </GoRow>
         </div>
       </template>
       <template #none><p class="card">{{ say(W.none) }}</p></template>

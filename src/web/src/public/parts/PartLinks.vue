@@ -1,17 +1,6 @@
 <script setup lang="ts">
 /** Links to the sections of a poll's public page. */
-import {
-  CalendarDays,
-  ChartNoAxesColumn,
-  ChevronRight,
-  ClipboardList,
-  Download,
-  House,
-  Image,
-  ListChecks,
-  Mail,
-  Megaphone,
-} from 'lucide';
+import { CalendarDays, ChartNoAxesColumn, ClipboardList, Download, House, Image, ListChecks, Mail, Megaphone } from 'lucide';
 import {
   MessageSquareText,
   ScrollText,
@@ -24,7 +13,7 @@ import {
   type IconNode,
 } from 'lucide';
 import { people } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { namePart } from '../part-name.ts';
 import { linkTo, place } from '../place.ts';
@@ -68,16 +57,7 @@ const describeLink = (part: Part): { name: Bilingual; amount: Bilingual | undefi
 </script>
 
 <template>
-  <a
-    v-for="{ part, name, amount } in parts.map((part) => ({ part, ...describeLink(part) }))"
-    :key="part"
-    class="go"
-    :href="linkTo(part)"
-    :aria-current="part === place.part ? 'page' : undefined"
-  >
-    <AppIcon :icon="ICONS[part]" />
-    <span class="grow">{{ t(name) }}</span>
+  <GoRow v-for="{ part, name, amount } in parts.map((part) => ({ part, ...describeLink(part) }))" :key="part" :icon="ICONS[part]" :label="name" :href="linkTo(part)" :aria-current="part === place.part ? 'page' : undefined">
     <span v-if="amount" class="soft small keep">{{ t(amount) }}</span>
-    <AppIcon :icon="ChevronRight" />
-  </a>
+  </GoRow>
 </template>

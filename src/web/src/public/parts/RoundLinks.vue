@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Links from a poll to its run-off or repeat vote, and from a run-off back to the first round. */
-import { ChevronRight, Repeat } from 'lucide';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import { Repeat } from 'lucide';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import type { Poll } from '../poll.ts';
 
@@ -15,20 +15,12 @@ const TEXTS = {
 
 <template>
   <div class="card lines">
-    <a v-if="poll.run_off" class="go" :href="`/p/${poll.run_off}`">
-      <AppIcon :icon="Repeat" />
+    <GoRow v-if="poll.run_off" :icon="Repeat" :href="`/p/${poll.run_off}`">
       <b class="grow">{{ t(TEXTS.forward) }}</b>
-      <AppIcon :icon="ChevronRight" />
-    </a>
-    <a v-if="poll.repeated_by" class="go" :href="`/p/${poll.repeated_by}`">
-      <AppIcon :icon="Repeat" />
+    </GoRow>
+    <GoRow v-if="poll.repeated_by" :icon="Repeat" :href="`/p/${poll.repeated_by}`">
       <b class="grow">{{ t(TEXTS.repeat) }}</b>
-      <AppIcon :icon="ChevronRight" />
-    </a>
-    <a v-if="poll.follows" class="go" :href="`/p/${poll.follows}#/result`">
-      <AppIcon :icon="Repeat" />
-      <span class="grow">{{ t(TEXTS.back) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    </GoRow>
+    <GoRow v-if="poll.follows" :icon="Repeat" :label="TEXTS.back" :href="`/p/${poll.follows}#/result`" />
   </div>
 </template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Lists the receipts that this browser has saved. */
-import { ChevronRight } from 'lucide';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import type { Kept } from './kept.ts';
 import { listReceipts } from './receipts.ts';
@@ -15,9 +14,8 @@ const receipts = listReceipts(scope);
 
 <template>
   <div v-if="receipts.length > 0" class="card lines">
-    <button v-for="receipt in receipts" :key="receipt.number" type="button" class="go" @click="$emit('found', receipt)">
+    <GoRow v-for="receipt in receipts" :key="receipt.number" @click="$emit('found', receipt)">
       <span class="grow">{{ t(LABEL) }} {{ receipt.number }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </button>
+    </GoRow>
   </div>
 </template>

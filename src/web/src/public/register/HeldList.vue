@@ -2,9 +2,9 @@
 /** Asks which owner is using a phone that several have registered on. */
 import { UserPlus } from 'lucide';
 import { useHead } from '../../base/frame.ts';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import FocusedHeading from '../parts/FocusedHeading.vue';
-import GoRow from './GoRow.vue';
 import HeldRow from './HeldRow.vue';
 import { MAX_HELD, type Registry } from './registry.ts';
 import { TEXTS } from './words.ts';
@@ -27,15 +27,7 @@ useHead(() => ({ title: TEXTS.title }));
     <FocusedHeading :key="String(isFull)">{{ t(isFull ? FULL : WHO) }}</FocusedHeading>
     <p v-if="isFull">{{ t(MAKE_ROOM) }}</p>
     <div class="card lines register-held">
-      <button
-        v-for="registration in registry.held"
-        :key="registration.number"
-        type="button"
-        class="go"
-        @click="$emit('choose', registration.number)"
-      >
-        <HeldRow :registration="registration" />
-      </button>
+      <HeldRow v-for="held in registry.held" :key="held.number" :registration="held" @click="$emit('choose', held.number)" />
       <GoRow v-if="!isFull" :icon="UserPlus" :label="TEXTS.another" @click="$emit('start')" />
     </div>
   </div>

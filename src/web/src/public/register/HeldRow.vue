@@ -1,9 +1,8 @@
 <script setup lang="ts">
-/** The content of a row that stands for one registration. */
-import { ChevronRight } from 'lucide';
+/** A row that stands for one registration. */
 import { room } from '../../base/figures.ts';
 import { toAddress } from '../../base/identity/identity.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { t } from '../../i18n/index.ts';
 import type { Registration } from './registry.ts';
 import { STAGES } from './words.ts';
@@ -12,6 +11,7 @@ defineProps<{ registration: Registration }>();
 </script>
 
 <template>
+  <GoRow>
   <span class="grow">
     <b lang="zh-CN">{{ registration.name }}</b>
     <span class="soft below">{{ t(room(toAddress(registration.claim.unit))) }}</span>
@@ -19,5 +19,5 @@ defineProps<{ registration: Registration }>();
   <span class="tag" :class="STAGES[registration.enrolment.stage].tone">
     {{ t(STAGES[registration.enrolment.stage].name) }}
   </span>
-  <AppIcon :icon="ChevronRight" />
+  </GoRow>
 </template>

@@ -2,13 +2,13 @@
 /** Tells an owner with a new phone to open the receipt there. */
 import { Search } from 'lucide';
 import { useHead } from '../../base/frame.ts';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { W as CLAIM_TEXTS } from '../claims/words.ts';
 import FocusedHeading from '../parts/FocusedHeading.vue';
 import type { Kept } from '../parts/kept.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
 import { linkTo, place } from '../place.ts';
-import GoRow from './GoRow.vue';
 
 defineProps<{ community: string }>();
 const emit = defineEmits<{ receipt: [Kept]; start: []; back: [] }>();

@@ -39,9 +39,7 @@ defineExpose({ replacesSlip });
   <section v-if="query.value && shown.length > 0" class="card lines register-held" aria-labelledby="own-registrations">
     <h2 id="own-registrations">{{ t(HEADING) }}</h2>
     <template v-for="registration in shown" :key="registration.number">
-      <a class="go" :href="`/e/${community}${linkTo('register', registration.number)}`">
-        <HeldRow :registration="registration" />
-      </a>
+      <HeldRow :registration="registration" :href="`/e/${community}${linkTo('register', registration.number)}`" />
       <BallotButton
         v-if="query.value.poll?.state === 'open' && needsNoSlip(query.value, registration)"
         :poll="query.value.poll.id"

@@ -4,10 +4,10 @@ import { FileText, IdCard, PenLine, Smartphone, SquarePen, Video } from 'lucide'
 import { computed } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import FocusedHeading from '../parts/FocusedHeading.vue';
 import { linkTo, place } from '../place.ts';
-import GoRow from './GoRow.vue';
 import type { Registry } from './registry.ts';
 import { describeVotingTime } from './words.ts';
 

@@ -4,12 +4,12 @@ import { Camera, IdCard, MessageSquare, PenLine, SquarePen, Sun, TriangleAlert, 
 import { computed } from 'vue';
 import { moment, short } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { REASONS } from '../claims/words.ts';
 import FocusedHeading from '../parts/FocusedHeading.vue';
 import { linkTo } from '../place.ts';
 import CameraButton from './CameraButton.vue';
-import GoRow from './GoRow.vue';
 import OwnerLine from './OwnerLine.vue';
 import ProofPart from './ProofPart.vue';
 import type { Enrolment, Registration, Registry } from './registry.ts';

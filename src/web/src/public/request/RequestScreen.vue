@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Requests a new slip or a paper ballot, and links to the options for owners who are away. */
-import { ChevronRight, MapPin } from 'lucide';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import { MapPin } from 'lucide';
+import GoRow from '../../base/parts/GoRow.vue';
 import RequestForm from '../../base/requests/RequestForm.vue';
-import { bilingual, t } from '../../i18n/index.ts';
+import { bilingual } from '../../i18n/index.ts';
 import type { Poll } from '../poll.ts';
 
 defineProps<{ poll: Poll }>();
@@ -12,11 +12,7 @@ const AWAY = bilingual('人在外地：邮寄或委托', 'Away? Vote by post or 
 
 <template>
   <div class="card lines">
-    <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`">
-      <AppIcon :icon="MapPin" />
-      <span class="grow">{{ t(AWAY) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    <GoRow :icon="MapPin" :label="AWAY" :href="`/e/${poll.community}#/away/${poll.id}`" />
   </div>
   <RequestForm :poll="poll" :ways="poll.paper_only ? ['paper'] : ['slip', 'paper']" />
 </template>

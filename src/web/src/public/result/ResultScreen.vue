@@ -7,6 +7,7 @@ import { day, deadline, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { W as LIST } from '../participants/words.ts';
 import RoundLinks from '../parts/RoundLinks.vue';
 import { linkTo, pollId } from '../place.ts';
@@ -41,17 +42,11 @@ const asked = ask(async () => {
       <RoundLinks v-if="poll.run_off || poll.follows || poll.repeated_by" :poll="poll" />
       <TieLotView v-if="tied && lot" :lot="lot" :item="tied" />
       <div class="card result-ways">
-        <a v-if="takesObjections(poll, now)" class="go" :href="linkTo('objections', 'result')">
-          <AppIcon :icon="MessageSquareText" />
+        <GoRow v-if="takesObjections(poll, now)" :icon="MessageSquareText" :href="linkTo('objections', 'result')">
           <span class="grow">{{ say(W.object) }} <span v-if="result.comments_until" class="soft small">{{ say(objectUntil(short(deadline(result.comments_until)))) }}</span></span>
-          <AppIcon :icon="ChevronRight" />
-        </a>
-        <a v-if="has(poll, 'participants', 0)" class="go" :href="linkTo('participants')">
-          <AppIcon :icon="Users" /><span class="grow">{{ say(LIST.see) }}</span><AppIcon :icon="ChevronRight" />
-        </a>
-        <a v-if="poll.record_access === 'public'" class="go" :href="`/verify?poll=${encodeURIComponent(pollId)}`">
-          <AppIcon :icon="ShieldCheck" /><span class="grow">{{ say(W.check) }}</span><AppIcon :icon="ChevronRight" />
-        </a>
+        </GoRow>
+        <GoRow v-if="has(poll, 'participants', 0)" :icon="Users" :label="LIST.see" :href="linkTo('participants')" />
+        <GoRow v-if="poll.record_access === 'public'" :icon="ShieldCheck" :label="W.check" :href="`/verify?poll=${encodeURIComponent(pollId)}`" />
         <a class="go" v-bind="poll.record_access === 'public' ? { href: address('record'), download: '' } : { href: linkTo('files') }">
           <AppIcon :icon="Download" /><span class="grow">{{ say(W.record) }}</span><AppIcon :icon="ChevronRight" />
         </a>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Explains how to vote with the QR code on a slip, and lists the alternatives for owners without one. */
-import { ChevronRight, FileQuestion, Mail, MapPin, MessageSquareText, ScanLine } from 'lucide';
+import { FileQuestion, Mail, MapPin, MessageSquareText, ScanLine } from 'lucide';
 import { useTemplateRef } from 'vue';
 import HelperPart from '../../base/HelperPart.vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { useQuery } from '../../base/query.ts';
 import RequestCard from '../../base/requests/RequestCard.vue';
 import { loadSavedRequests } from '../../base/requests/tickets.ts';
@@ -65,21 +66,8 @@ const registrations = useTemplateRef<InstanceType<typeof OwnRegistrations>>('own
   </section>
   <section class="card lines" aria-labelledby="without">
     <div class="card-head"><h2 id="without">{{ t(poll.paper_only ? TEXTS.noBallot : TEXTS.without) }}</h2></div>
-    <a
-      v-for="{ screen, icon, name } in ALTERNATIVES"
-      :key="screen"
-      class="go"
-      :href="`/e/${poll.community}#/${screen}/${poll.id}`"
-    >
-      <AppIcon :icon="icon" />
-      <span class="grow">{{ t(name) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
-    <a v-if="sendsNotices() && !poll.paper_only" class="go" href="/r">
-      <AppIcon :icon="MessageSquareText" />
-      <span class="grow">{{ t(TEXTS.bySms) }}</span>
-      <AppIcon :icon="ChevronRight" />
-    </a>
+    <GoRow v-for="{ screen, icon, name } in ALTERNATIVES" :key="screen" :icon="icon" :label="name" :href="`/e/${poll.community}#/${screen}/${poll.id}`" />
+    <GoRow v-if="sendsNotices() && !poll.paper_only" :icon="MessageSquareText" :label="TEXTS.bySms" href="/r" />
   </section>
   <HelperPart :poll="poll" />
   <FoldPart :title="t(TEXTS.secrecy)">

@@ -3,11 +3,11 @@
 import { Clock } from 'lucide';
 import { ref } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
+import GoRow from '../../base/parts/GoRow.vue';
 import { sendsNotices } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { timeSaid } from '../format.ts';
 import { state } from '../voting.ts';
-import GoButton from './GoButton.vue';
 
 const at = ref(0);
 const problem = ref('');
@@ -33,7 +33,7 @@ const PLANNED = bilingual(
     {{ t(PLANNED) }}<span class="time">{{ timeSaid(at) }}</span>
   </p>
   <template v-else-if="sendsNotices()">
-    <GoButton :icon="Clock" @click="request">{{ t(ASK) }}</GoButton>
+    <GoRow :icon="Clock" :label="ASK" @click="request" />
     <p v-if="problem" class="panel bad" role="alert">{{ problem }}</p>
   </template>
 </template>
