@@ -1,15 +1,16 @@
 <script setup lang="ts">
 /** The registrar's page: from `voters.json` to printed slips, without a network. */
-import { Download, TriangleAlert } from 'lucide';
+import { Download } from 'lucide';
 import { computed, ref } from 'vue';
 import { count } from '../base/figures.ts';
-import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import TextField from '../base/parts/TextField.vue';
 import QrCode from '../base/QrCode.vue';
 import { canSaveFiles, OPEN_IN_BROWSER } from '../base/save.ts';
 import GuideFrame from '../guide/GuideFrame.vue';
+import IconButton from '../guide/IconButton.vue';
 import PassphraseForm from '../guide/PassphraseForm.vue';
+import StatusNote from '../guide/StatusNote.vue';
 import { runTask } from '../guide/task.ts';
 import { bilingual, t } from '../i18n/index.ts';
 import FilePick from '../verify/parts/FilePick.vue';
@@ -42,9 +43,7 @@ const goToPrint = (): boolean => delete state.fresh;
 <template>
   <GuideFrame :title="TEXTS.title" :stages="STAGES" :at="STEPS[step][0]" :heading="STEPS[step][1]">
     <template #about><p v-if="size" class="soft">{{ t(size) }}</p></template>
-    <p v-if="!canSaveFiles()" class="note warn">
-      <AppIcon :icon="TriangleAlert" />{{ t(OPEN_IN_BROWSER) }}
-    </p>
+    <StatusNote v-if="!canSaveFiles()" tone="warn" :text="OPEN_IN_BROWSER" />
     <template v-else-if="step === 'start'">
       <p>{{ t(TEXTS.what) }}</p>
       <p>{{ t(TEXTS.why) }}</p>
@@ -66,16 +65,12 @@ const goToPrint = (): boolean => delete state.fresh;
       <p>{{ t(TEXTS.otherMeeting) }}</p>
     </template>
     <template v-else-if="step === 'passphrase'">
-      <p class="note warn">
-        <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.onlyOnce) }}
-      </p>
+      <StatusNote tone="warn" :text="TEXTS.onlyOnce" />
       <PassphraseForm fresh :action="TEXTS.make" @given="makeCredentials" />
     </template>
     <template v-else-if="step === 'keep'">
       <p>{{ t(TEXTS.keepWhy) }}</p>
-      <button type="button" class="button" :class="{ main: !state.isSaved }" @click="saveList">
-        <AppIcon :icon="Download" />{{ t(TEXTS.save) }}
-      </button>
+      <IconButton :class="{ main: !state.isSaved }" :icon="Download" :label="TEXTS.save" @click="saveList" />
       <template v-if="state.isSaved">
         <p role="status">{{ t(TEXTS.tryWhy) }}</p>
         <FilePick :label="TEXTS.choose" main @files="takeFile" />
@@ -84,18 +79,14 @@ const goToPrint = (): boolean => delete state.fresh;
     <PassphraseForm v-else-if="step === 'open'" :action="TEXTS.open" @given="openList" />
     <template v-else-if="step === 'points'">
       <p>{{ t(TEXTS.pointsWhy) }}</p>
-      <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints">
-        <AppIcon :icon="Download" />{{ t(TEXTS.savePoints) }}
-      </button>
+      <IconButton :class="{ main: !state.points }" :icon="Download" :label="TEXTS.savePoints" @click="savePoints" />
       <p v-if="state.points" role="status">{{ t(TEXTS.sendPoints) }}</p>
       <button v-if="state.points" type="button" class="button main" @click="goToPrint">{{ t(TEXTS.toPrint) }}</button>
     </template>
     <template v-else-if="state.list">
       <PrintStep :list="state.list" />
       <FoldPart :title="t(TEXTS.pointsAgain)" :icon="Download">
-        <button type="button" class="button" @click="savePoints">
-          <AppIcon :icon="Download" />{{ t(TEXTS.savePoints) }}
-        </button>
+        <IconButton :icon="Download" :label="TEXTS.savePoints" @click="savePoints" />
       </FoldPart>
     </template>
     <button v-if="step !== 'start'" type="button" class="quiet" @click="runTask(forgetAll)">

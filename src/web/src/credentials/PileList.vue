@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Print jobs, each with its button. */
 import { Printer } from 'lucide';
-import AppIcon from '../base/parts/AppIcon.vue';
+import IconButton from '../guide/IconButton.vue';
 import { bilingual, langOf, t, type Bilingual } from '../i18n/index.ts';
 import type { Pile } from './stairs.ts';
 import { TEXTS } from './words.ts';
@@ -15,14 +15,8 @@ const sizeOf = ({ slips }: Pile): Bilingual => bilingual(`${slips.length} 张`, 
   <ul class="rows">
     <li v-for="(pile, at) in piles" :key="at">
       <span><strong :lang="langOf(pile.name)">{{ t(pile.name) }}</strong> · {{ t(sizeOf(pile)) }}</span>
-      <button
-        type="button"
-        class="button"
-        :aria-label="`${t(TEXTS.print)} ${t(pile.name)}`"
-        @click="$emit('print', pile)"
-      >
-        <AppIcon :icon="Printer" />{{ t(TEXTS.print) }}
-      </button>
+      <IconButton
+        :aria-label="`${t(TEXTS.print)} ${t(pile.name)}`" :icon="Printer" :label="TEXTS.print" @click="$emit('print', pile)" />
     </li>
   </ul>
 </template>

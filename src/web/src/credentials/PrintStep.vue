@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Prints all slips or one stairwell's slips, or reprints a single slip. */
-import { Building2, CircleCheck, RotateCcw } from 'lucide';
+import { Building2, RotateCcw } from 'lucide';
 import { computed, nextTick, reactive, ref, shallowRef, useTemplateRef } from 'vue';
-import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import TextField from '../base/parts/TextField.vue';
 import { stripEnglishLabels } from '../base/spelling.ts';
 import PrintView from '../guide/PrintView.vue';
+import StatusNote from '../guide/StatusNote.vue';
 import { runTask } from '../guide/task.ts';
 import { bilingual, t } from '../i18n/index.ts';
 import type { PrivateList } from '../participants/registrar.ts';
@@ -76,9 +76,7 @@ async function print(pile: Pile): Promise<void> {
   <FoldPart :title="t(TEXTS.single)" :icon="RotateCcw">
     <p>{{ t(TEXTS.singleWhy) }}</p>
     <FilePick :label="TEXTS.newer" @files="takeFile" />
-    <p v-if="state.renewed" class="note good" role="status">
-      <AppIcon :icon="CircleCheck" />{{ t(renewal) }}
-    </p>
+    <StatusNote v-if="state.renewed" tone="good" :text="renewal" role="status" />
     <TextField v-model="search" :label="t(TEXTS.search)" optional />
     <PileList :piles="found" @print="print" />
     <p v-if="search && found.length === 0" role="status">{{ t(TEXTS.nobody) }}</p>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** The layout for step-by-step pages, showing the current step, any running task and any error. */
-import { Check, CircleX } from 'lucide';
+import { Check } from 'lucide';
 import { useTemplateRef, watch, watchEffect } from 'vue';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
 import { bilingual, t, type Bilingual } from '../i18n/index.ts';
+import StatusNote from './StatusNote.vue';
 import { task } from './task.ts';
 
 const { title, stages, at, heading } = defineProps<{
@@ -55,9 +56,7 @@ const STAGES = bilingual('步骤', 'Steps');
     <main ref="main" :aria-busy="task.doing !== undefined">
       <slot name="about" />
       <h2 ref="top" tabindex="-1">{{ t(heading) }}</h2>
-      <p v-if="task.trouble" ref="alert" class="note bad" role="alert" tabindex="-1">
-        <AppIcon :icon="CircleX" />{{ t(task.trouble) }}
-      </p>
+      <StatusNote v-if="task.trouble" ref="alert" tone="bad" :text="task.trouble" role="alert" tabindex="-1" />
       <slot />
       <div role="status"><div v-if="task.doing" class="doing">{{ t(task.doing) }}</div></div>
     </main>

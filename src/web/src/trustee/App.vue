@@ -1,15 +1,16 @@
 <script setup lang="ts">
 /** The trustee's page. It shows the current step, with the other trustees' progress below it. */
-import { Archive, CircleX, Download, KeyRound, TriangleAlert, WifiOff } from 'lucide';
+import { Archive, Download, KeyRound, WifiOff } from 'lucide';
 import { computed } from 'vue';
 import { remembered, TRUSTEE_FROM_DESK_KEY } from '../base/memory.ts';
-import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import OfflinePage from '../base/parts/OfflinePage.vue';
 import { canSaveFiles } from '../base/save.ts';
 import { COMMON_TEXTS } from '../base/words.ts';
 import { saveFile } from '../guide/files.ts';
 import GuideFrame from '../guide/GuideFrame.vue';
+import IconButton from '../guide/IconButton.vue';
+import StatusNote from '../guide/StatusNote.vue';
 import { task } from '../guide/task.ts';
 import { t } from '../i18n/index.ts';
 import FilePick from '../verify/parts/FilePick.vue';
@@ -51,9 +52,7 @@ const heading = computed(() => {
         {{ board.title }} · <strong>{{ me?.name }}</strong>
       </p>
     </template>
-    <p v-if="state.unreached" class="note bad" role="alert">
-      <AppIcon :icon="CircleX" />{{ t(state.unreached) }}
-    </p>
+    <StatusNote v-if="state.unreached" tone="bad" :text="state.unreached" role="alert" />
     <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">
       {{ t(COMMON_TEXTS.again) }}
     </button>
@@ -61,9 +60,7 @@ const heading = computed(() => {
     <p v-if="isAt('start')">
       {{ t(isSingleFile ? TEXTS.offline : link && !state.unreached ? COMMON_TEXTS.waiting : TEXTS.noLink) }}
     </p>
-    <p v-else-if="needsOtherBrowser" class="note warn">
-      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.weChat) }}
-    </p>
+    <StatusNote v-else-if="needsOtherBrowser" tone="warn" :text="TEXTS.weChat" />
     <PromiseStep v-else-if="isAt('promise')" />
     <KeepStep v-else-if="isAt('keep') && state.fresh" :file="state.fresh" />
     <KeyOpener v-else-if="isAt('open')" />
@@ -87,9 +84,7 @@ const heading = computed(() => {
     <ColleagueList v-if="board && !isAt('cancelled', 'keep', 'sign')" :board="board" />
     <template v-if="state.key">
       <FoldPart :title="t(TEXTS.more)" :icon="Archive">
-        <button type="button" class="button" @click="saveKey">
-          <AppIcon :icon="Download" />{{ t(TEXTS.saveNow) }}
-        </button>
+        <IconButton :icon="Download" :label="TEXTS.saveNow" @click="saveKey" />
         <PaperCopy v-if="state.chosen && !isCounting" :file="state.chosen.bytes" />
         <button
           v-if="isSingleFile && me?.member && state.progress?.item"

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** The steps of the key ceremony, and the wait until the count. */
-import { CircleCheck, Download, KeyRound, ShieldCheck } from 'lucide';
+import { Download, KeyRound, ShieldCheck } from 'lucide';
 import { computed } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveFile } from '../../guide/files.ts';
+import IconButton from '../../guide/IconButton.vue';
+import StatusNote from '../../guide/StatusNote.vue';
 import { runTask, task } from '../../guide/task.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { saveKey } from '../actions.ts';
@@ -49,20 +50,14 @@ const saveCheckpoint = (): Promise<void> =>
     <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="TEXTS.asked" />
   </template>
   <template v-else>
-    <p v-if="state.key" class="note good">
-      <AppIcon :icon="CircleCheck" />{{ t(TEXTS.keyGood) }}
-    </p>
+    <StatusNote v-if="state.key" tone="good" :text="TEXTS.keyGood" />
     <p>{{ t(!link ? TEXTS.readyOffline : board?.stage === 'voting' ? TEXTS.ready : TEXTS.counting) }}</p>
-    <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey">
-      <AppIcon :icon="Download" />{{ t(TEXTS.saveMade) }}
-    </button>
+    <IconButton v-if="!link && me?.member" class="main" :icon="Download" :label="TEXTS.saveMade" @click="saveKey" />
     <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="TEXTS.asked" />
     <FoldPart v-if="!state.key" :title="t(TEXTS.tryKey)" :icon="KeyRound"><KeyOpener /></FoldPart>
     <FoldPart v-if="link" :title="t(TEXTS.watch)" :icon="ShieldCheck">
       <p>{{ t(TEXTS.watchWhy) }}</p>
-      <button type="button" class="button" @click="saveCheckpoint">
-        <AppIcon :icon="Download" />{{ t(TEXTS.saveCheckpoint) }}
-      </button>
+      <IconButton :icon="Download" :label="TEXTS.saveCheckpoint" @click="saveCheckpoint" />
     </FoldPart>
   </template>
 </template>

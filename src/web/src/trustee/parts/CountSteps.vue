@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The steps after voting closes: checking the record, signing it and decrypting the totals. */
-import { FileText, Phone, TriangleAlert } from 'lucide';
+import { FileText, Phone } from 'lucide';
 import { computed } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import StatusNote from '../../guide/StatusNote.vue';
 import { task } from '../../guide/task.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { digestOf } from '../../participants/digits.ts';
@@ -68,12 +68,8 @@ const lockedIn = (name: string): Bilingual =>
   </template>
   <template v-else-if="report">
     <RecordFacts v-if="step !== 'signed'" :report="report" />
-    <p v-if="hasSigned && !state.key?.isLocked" class="note warn">
-      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.copy) }}
-    </p>
-    <p v-else-if="!state.key?.isLocked" class="note warn">
-      <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.unlocked) }}
-    </p>
+    <StatusNote v-if="hasSigned && !state.key?.isLocked" tone="warn" :text="TEXTS.copy" />
+    <StatusNote v-else-if="!state.key?.isLocked" tone="warn" :text="TEXTS.unlocked" />
     <template v-if="step === 'sign' && !isAlone">
       <div class="compare-record">
         <OwnCode :digest="digest" :own="owner" />

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** Asks for the digits that another trustee reads out, and continues only if they match this trustee's digest. */
-import { CircleX } from 'lucide';
 import { computed, ref, watch } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import TextField from '../../base/parts/TextField.vue';
+import StatusNote from '../../guide/StatusNote.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { expectedGroups, groupsOfSpeaker, typedGroups } from '../../participants/digits.ts';
 import { TEXTS } from '../words.ts';
@@ -66,9 +65,7 @@ function compare(): void {
   <OwnDigits :digest="digest" :own="own" :label="TEXTS.mine" />
   <form @submit.prevent="compare">
     <TextField v-model="typed" :label="t(label)" :hint="t(hint)" :lines="2" inputmode="numeric" />
-    <p v-if="wrong" class="note bad" role="alert">
-      <AppIcon :icon="CircleX" />{{ t(wrong) }}
-    </p>
+    <StatusNote v-if="wrong" tone="bad" :text="wrong" role="alert" />
     <button type="submit" class="button main">{{ t(action) }}</button>
   </form>
 </template>

@@ -2,8 +2,8 @@
 /** The trustee must save and reopen a new key file before any message is sent. This step also offers a paper copy. */
 import { Download } from 'lucide';
 import { onMounted, ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import { saveFile } from '../../guide/files.ts';
+import IconButton from '../../guide/IconButton.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { discardNewKey, keyFileName } from '../actions.ts';
 import { TEXTS } from '../words.ts';
@@ -25,9 +25,7 @@ onMounted(save);
 <template>
   <h3>{{ t(TEXTS.keep1) }}</h3>
   <p>{{ t(saved) }}</p>
-  <button type="button" class="button" @click="save">
-    <AppIcon :icon="Download" />{{ t(TEXTS.save) }}
-  </button>
+  <IconButton :icon="Download" :label="TEXTS.save" @click="save" />
   <h3>{{ t(TEXTS.keep2) }}</h3>
   <p>{{ t(TEXTS.paperWhy) }}</p>
   <PaperCopy :file="file" @shown="hasPaper = true" />

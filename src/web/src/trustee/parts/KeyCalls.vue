@@ -3,10 +3,10 @@
  * Compares digits with every other member of the joint key. One comparison is not enough, because two members could
  * both have received a forged certificate for the third.
  */
-import { CircleCheck, Phone } from 'lucide';
+import { Phone } from 'lucide';
 import { computed, reactive, ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import StatusNote from '../../guide/StatusNote.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { confirmCertificates } from '../actions.ts';
 import type { Colleague } from '../board.ts';
@@ -65,9 +65,7 @@ const askToRead = (name: string): Bilingual =>
     </template>
   </div>
   <div role="status">
-    <p v-if="agreed && speaker" class="note good">
-      <AppIcon :icon="CircleCheck" />{{ t(agreed) }}
-    </p>
+    <StatusNote v-if="agreed && speaker" tone="good" :text="agreed" />
   </div>
   <FoldPart v-if="speaker" :title="t(TEXTS.dictate)" :icon="Phone">
     <fieldset class="calls">

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Takes the key file, or its paper copy, and asks for the passphrase. */
-import { QrCode, TriangleAlert } from 'lucide';
+import { QrCode } from 'lucide';
 import { ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import CodeField from '../../base/CodeField.vue';
 import PassphraseForm from '../../guide/PassphraseForm.vue';
+import StatusNote from '../../guide/StatusNote.vue';
 import { runTask } from '../../guide/task.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import FilePick from '../../verify/parts/FilePick.vue';
@@ -42,9 +42,7 @@ const read = (photos: readonly File[]): Promise<void> =>
     <FoldPart v-if="!lacksPaper" :title="t(TEXTS.lost)" :icon="QrCode">
       <p>{{ t(TEXTS.lostHow) }}</p>
       <FilePick :label="TEXTS.photos" @files="read" />
-      <p v-if="missing" class="note warn" role="status">
-        <AppIcon :icon="TriangleAlert" />{{ t(missing) }}
-      </p>
+      <StatusNote v-if="missing" tone="warn" :text="missing" role="status" />
       <form @submit.prevent="read([])">
         <CodeField v-model="scanned" :label="t(TEXTS.codes)" :most="10_000" />
         <button type="submit" class="button">{{ t(TEXTS.readCodes) }}</button>

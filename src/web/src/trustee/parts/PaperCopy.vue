@@ -2,9 +2,9 @@
 /** The key file on one sheet, with a stub for the passphrase that is cut off. */
 import { Printer } from 'lucide';
 import { computed, ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import SheetHead from '../../base/parts/SheetHead.vue';
 import QrCode from '../../base/QrCode.vue';
+import IconButton from '../../guide/IconButton.vue';
 import PrintView from '../../guide/PrintView.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { writeCodes } from '../paper.ts';
@@ -38,9 +38,7 @@ const nameOf = (at: number): Bilingual =>
 </script>
 
 <template>
-  <button v-if="codes.length > 0" type="button" class="button" @click="show">
-    <AppIcon :icon="Printer" />{{ t(TEXTS.print) }}
-  </button>
+  <IconButton v-if="codes.length > 0" :icon="Printer" :label="TEXTS.print" @click="show" />
   <PrintView v-if="shown" :note="NOTE" @close="shown = false">
     <article class="paper">
       <SheetHead :issuer="board?.title ?? ''" />

@@ -3,11 +3,12 @@
  * Scans another trustee's digits. It uses the live camera and takes no files, because a forwarded picture does not show
  * whose screen it came from.
  */
-import { CircleX, ScanLine } from 'lucide';
+import { ScanLine } from 'lucide';
 import { ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import CameraView from '../../base/parts/CameraView.vue';
 import { decodePicture } from '../../doors/decoder.ts';
+import IconButton from '../../guide/IconButton.vue';
+import StatusNote from '../../guide/StatusNote.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { judgeScan } from '../../participants/digits.ts';
 import { SCAN_PROBLEMS, TEXTS } from '../words.ts';
@@ -66,11 +67,7 @@ function compare(code: string | undefined): void {
       />
       <button type="button" class="button" @click="stop()">{{ t(TEXTS.stopScan) }}</button>
     </template>
-    <button v-else type="button" class="button main" @click="start">
-      <AppIcon :icon="ScanLine" />{{ t(label) }}
-    </button>
-    <p v-if="problem" class="note bad" role="alert">
-      <AppIcon :icon="CircleX" />{{ t(problem) }}
-    </p>
+    <IconButton v-else class="main" :icon="ScanLine" :label="label" @click="start" />
+    <StatusNote v-if="problem" tone="bad" :text="problem" role="alert" />
   </div>
 </template>
