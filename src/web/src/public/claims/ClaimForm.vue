@@ -113,9 +113,7 @@ const frame = computed<{ heading: Bilingual; intro?: Bilingual | undefined; acti
     />
     <SenderFields
       v-else-if="steps.current === 'sender'"
-      v-model:unit="fields.unit"
-      v-model:name="fields.name"
-      v-model:phone="fields.phone"
+      :model-value="fields"
       :community="community"
       :wrong="steps.wrong"
       :name-remark="TEXTS.nameRemark"

@@ -9,7 +9,6 @@ import type { Poll } from '../poll.ts';
 import { takesNominations } from '../states.ts';
 import { useHeldPhotos } from '../steps/held-photos.ts';
 import { toSenderStep } from '../steps/sender.ts';
-import SenderFields from '../steps/SenderFields.vue';
 import { toSentForm, type SentForm } from '../steps/sent.ts';
 import { useSteps } from '../steps/steps.ts';
 import { newAnswers } from './answers.ts';
@@ -80,23 +79,14 @@ function discard(): void {
     :model-value="answers"
     :steps="steps"
     :nominee="sender"
+    :sender="canCorrectSender ? sender : undefined"
+    :community="poll.community"
     :photos="photos"
     :has-earlier-photo="Boolean(own.form?.photo)"
     :action="TEXTS.saveChanges"
     :change-nominee="canCorrectSender ? () => steps.edit('sender') : undefined"
     :leave="discard"
   >
-    <template v-if="canCorrectSender" #sender>
-      <SenderFields
-        v-model:unit="sender.unit"
-        v-model:name="sender.name"
-        v-model:phone="sender.phone"
-        :community="poll.community"
-        :wrong="steps.wrong"
-        :name-remark="TEXTS.nameRemark"
-        :phone-remark="TEXTS.phoneRemark"
-      />
-    </template>
     <template #check>
       <p class="panel" :class="{ warn: isPublished }">
         {{ t(isPublished ? TEXTS.publishesAgain : TEXTS.reviewsAgain) }}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The steps of a nomination form, with or without an SMS code. The `sender` slot is an extra first step that asks who
- * is standing, `first` ends the first step, `check` the last, and `every` all of them.
+ * The steps of a nomination form, with or without an SMS code. The default slot ends the first step, `check` the last,
+ * and `every` all of them.
  */
 import { computed } from 'vue';
 import { room } from '../../base/figures.ts';
@@ -10,6 +10,8 @@ import TickField from '../../base/parts/TickField.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import AnswerRow from '../steps/AnswerRow.vue';
 import type { HeldPhotos } from '../steps/held-photos.ts';
+import type { Sender } from '../steps/sender.ts';
+import SenderFields from '../steps/SenderFields.vue';
 import StepForm from '../steps/StepForm.vue';
 import type { Steps } from '../steps/steps.ts';
 import { STEP_TEXTS } from '../steps/words.ts';
@@ -28,6 +30,9 @@ import { STATEMENTS, W as NOMINATION_TEXTS } from './words.ts';
 const { steps, nominee, photos, action, hasEarlierPhoto } = defineProps<{
   steps: Steps<StepName>;
   nominee: ClaimedIdentity;
+  /** The fields of an extra first step, which asks who is standing. */
+  sender?: Sender | undefined;
+  community: string;
   photos: HeldPhotos;
   /** Whether the server already has a photo. It cannot be shown, because only reviewers may fetch it. */
   hasEarlierPhoto?: boolean;
@@ -73,7 +78,7 @@ const basics = computed<string>(() => {
 
 <template>
   <StepForm :steps="steps" :title="TEXTS.title" :is-busy="photos.isBusy" :leave="leave" v-bind="frame">
-    <slot v-if="steps.current === 'sender'" name="sender" />
+    <SenderFields v-if="sender && steps.current === 'sender'" :model-value="sender" :community="community" :wrong="steps.wrong" :name-remark="TEXTS.nameRemark" :phone-remark="TEXTS.phoneRemark" />
     <StatementsStep v-else-if="steps.current === 'statements'" v-model="answers" :wrong="steps.wrong" />
     <BasicsStep v-else-if="steps.current === 'basics'" v-model="answers" :wrong="steps.wrong" />
     <ProfileStep v-else-if="steps.current === 'profile'" v-model="answers" :wrong="steps.wrong" />
@@ -86,7 +91,7 @@ const basics = computed<string>(() => {
     <template v-else-if="steps.current === 'preview'">
       <PreviewCard :nominee="nominee" :answers="answers" :photo="portrait" />
       <p class="preview-links">
-        <button v-if="$slots['sender']" type="button" class="quiet" @click="steps.edit('sender')">
+        <button v-if="sender" type="button" class="quiet" @click="steps.edit('sender')">
           {{ t(TEXTS.changeSender) }}
         </button>
         <button type="button" class="quiet" @click="steps.edit('portrait')">
@@ -110,7 +115,7 @@ const basics = computed<string>(() => {
       </ul>
       <slot name="check" />
     </template>
-    <slot v-if="steps.position === 1" name="first" />
+    <slot v-if="steps.position === 1" />
     <slot name="every" />
 
     <template #agree>

@@ -61,10 +61,11 @@ const steps = useSteps(draft, listSteps(answers), submit);
     :model-value="answers"
     :steps="steps"
     :nominee="owner"
+    :community="poll.community"
     :photos="photos"
     :has-earlier-photo="hasEarlierPhoto"
     :change-nominee="() => emit('otherOwner')"
   >
-    <template #first><slot /></template>
+    <slot />
   </NominationSteps>
 </template>

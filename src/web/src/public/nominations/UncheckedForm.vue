@@ -14,12 +14,10 @@ import type { Poll } from '../poll.ts';
 import { useFileOnce } from '../steps/file-once.ts';
 import { useHeldPhotos } from '../steps/held-photos.ts';
 import { toSenderStep } from '../steps/sender.ts';
-import SenderFields from '../steps/SenderFields.vue';
 import { toSentForm, type SentForm } from '../steps/sent.ts';
 import { useSteps } from '../steps/steps.ts';
 import { newAnswers } from './answers.ts';
 import { listSteps, type StepName } from './form-steps.ts';
-import { TEXTS } from './form-words.ts';
 import NominationSteps from './NominationSteps.vue';
 import { toUncheckedForm } from './requests.ts';
 
@@ -55,20 +53,11 @@ const steps = useSteps<StepName>(DRAFT, [toSenderStep(fields), ...listSteps(fiel
     v-model="fields.answers"
     :steps="steps"
     :nominee="fields"
+    :sender="fields"
+    :community="poll.community"
     :photos="photos"
     :change-nominee="() => steps.edit('sender')"
   >
-    <template #sender>
-      <SenderFields
-        v-model:unit="fields.unit"
-        v-model:name="fields.name"
-        v-model:phone="fields.phone"
-        :community="poll.community"
-        :wrong="steps.wrong"
-        :name-remark="TEXTS.nameRemark"
-        :phone-remark="TEXTS.phoneRemark"
-      />
-    </template>
-    <template #first><slot /></template>
+    <slot />
   </NominationSteps>
 </template>

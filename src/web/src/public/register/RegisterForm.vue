@@ -214,9 +214,7 @@ const heading = computed(() => {
   >
     <template v-if="steps.current === 'sender'">
       <SenderFields
-        v-model:unit="fields.unit"
-        v-model:name="fields.name"
-        v-model:phone="fields.phone"
+        :model-value="fields"
         :community="community"
         :wrong="steps.wrong"
         :name-label="TEXTS.name"

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** Asks for a flat, a name and an optional phone number. No code is sent, so it may be a landline or abroad. */
 import FlatField from '../../base/identity/FlatField.vue';
-import { findFlatError, type Address } from '../../base/identity/identity.ts';
+import { findFlatError } from '../../base/identity/identity.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
+import type { Sender } from './sender.ts';
 import { STEP_TEXTS } from './words.ts';
 
 defineProps<{
@@ -13,15 +14,13 @@ defineProps<{
   nameRemark: Bilingual;
   phoneRemark: Bilingual;
 }>();
-const unit = defineModel<Address>('unit', { required: true });
-const name = defineModel<string>('name', { required: true });
-const phone = defineModel<string>('phone', { required: true });
+const sender = defineModel<Sender>({ required: true });
 </script>
 
 <template>
-  <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
+  <FlatField v-model="sender.unit" :community="community" :wrong="findFlatError(wrong)" />
   <TextField
-    v-model="name"
+    v-model="sender.name"
     :label="t(nameLabel ?? STEP_TEXTS.name)"
     :remark="t(nameRemark)"
     :most="60"
@@ -29,7 +28,7 @@ const phone = defineModel<string>('phone', { required: true });
     :wrong="wrong['name']"
   />
   <TextField
-    v-model="phone"
+    v-model="sender.phone"
     :label="t(STEP_TEXTS.phone)"
     :remark="t(phoneRemark)"
     type="tel"

@@ -2,7 +2,6 @@
 import { computed, onBeforeUnmount, reactive, ref, shallowRef } from 'vue';
 import { DRAFT_LIFE_MS, keepDraft } from '../../base/draft.ts';
 import { deletePhoto, deletePhotosBefore, loadPhoto, storePhoto } from '../../base/photo-store.ts';
-import type { Bilingual } from '../../i18n/text.ts';
 import { PDF, useFileChoice } from '../parts/file-choice.ts';
 import { toPhotoDraft } from './suggest.ts';
 
@@ -12,16 +11,7 @@ export interface HeldPhoto {
   readonly url: string | undefined;
 }
 
-export interface HeldPhotos {
-  readonly list: readonly HeldPhoto[];
-  readonly isBusy: boolean;
-  /** Why the last file was not added. */
-  readonly complaint: Bilingual | undefined;
-  add(this: void, file: Blob): Promise<void>;
-  remove(this: void, id: string): void;
-  /** Ends the draft, and returns the IDs of the photos to upload. */
-  release(this: void): string[];
-}
+export type HeldPhotos = ReturnType<typeof useHeldPhotos>;
 
 export const splitIds = (ids: string): string[] => ids.split(' ').filter(Boolean);
 
@@ -34,7 +24,7 @@ export function discardHeldPhotos(draft: string): void {
 }
 
 /** A new portrait replaces the previous one. Documents accumulate, and may be PDFs. */
-export function useHeldPhotos(draft: string, kind: 'portrait' | 'documents'): HeldPhotos {
+export function useHeldPhotos(draft: string, kind: 'portrait' | 'documents') {
   const saved = reactive({ ids: '' });
   const forgetIds = keepDraft(toPhotoDraft(draft), saved);
   const list = shallowRef<readonly HeldPhoto[]>([]);
@@ -75,6 +65,7 @@ export function useHeldPhotos(draft: string, kind: 'portrait' | 'documents'): He
       saveIds();
     });
 
+  /** Ends the draft, and returns the IDs of the photos to upload. */
   function release(): string[] {
     forgetIds();
     return splitIds(saved.ids);
