@@ -3,6 +3,7 @@
  * credential and the choices, so it is in `sessionStorage` only: no other tab sees it, and it goes when the tab is closed. Once a ballot
  * is signed its choices are dropped; once it counts only the receipt stays, which is no secret.
  */
+import type { Address } from '../base/identity/identity.ts';
 import type { Cast } from '../crypto/ballot/seal.ts';
 import { forget, parseStored, remember, remembered } from '../base/memory.ts';
 import type { Choice } from './asks.ts';
@@ -26,15 +27,9 @@ export interface SentCode {
 /** Seconds from when a code is sent until another one may be asked for. */
 export const APART = 60;
 
-export interface Flat {
-  readonly building: string;
-  readonly stair: string;
-  readonly room: string;
-}
-
 export interface Kept {
   readonly slip: Slip;
-  readonly flat?: Flat | undefined;
+  readonly flat?: Address | undefined;
   /** A session in which the voter was recognised. */
   readonly session?: string;
   /** Present if an approval of this phone confirmed that session. */
@@ -52,7 +47,7 @@ export interface Kept {
 /** What counts, for a page that is opened again in this tab. */
 export interface Counted {
   readonly poll: string;
-  readonly flat?: Flat | undefined;
+  readonly flat?: Address | undefined;
   readonly tracker: string;
   readonly receipt: string;
   /** Unix milliseconds, by the service's clock. */

@@ -1,13 +1,13 @@
 /** The owners whom this phone holds, through a registration or a remembered ID check. */
 import { fetchJson, type Refused } from '../base/api.ts';
+import type { Address } from '../base/identity/identity.ts';
 import type { Schema } from '../base/query.ts';
-import type { Flat } from './kept.ts';
 
 type Check = Schema<'AdvanceCheck'>;
 
 export interface HeldOwner {
   readonly name: string;
-  readonly unit: Partial<Flat>;
+  readonly unit: Partial<Address>;
   /** A key or a pass for `cast-sessions/check`. Empty if the sign-in has ended. */
   readonly secret: string;
   /** Newest first, including those that have ended. */
@@ -56,7 +56,7 @@ export const listUsableChecks = (owner: HeldOwner, poll: string): Check[] =>
 
 /** Whether the owner has one of the slip's flats. */
 export function ownsSlip({ unit, refusal }: HeldOwner, voter: Schema<'CastSession'>['voter']): boolean {
-  const isSameFlat = ({ building, stair, room }: Flat): boolean =>
+  const isSameFlat = ({ building, stair, room }: Address): boolean =>
     building === (unit.building ?? '') && stair === (unit.stair ?? '') && room === unit.room;
   return refusal !== undefined || [voter, ...(voter.other_addresses ?? [])].some(isSameFlat);
 }

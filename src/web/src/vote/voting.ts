@@ -8,11 +8,12 @@
 import { reactive } from '@vue/reactivity';
 import type { components } from '../api/types.ts';
 import { bytes, json, Refused, text } from '../base/api.ts';
+import type { Address } from '../base/identity/identity.ts';
 import { fullTitleOf } from '../base/poll-title.ts';
 import { keepDemoBallot } from '../base/service.ts';
 import type { Cast } from '../crypto/ballot/seal.ts';
 import { asksOf, isComplete, type Ask, type Choice } from './asks.ts';
-import { APART, forgetBallot, forgetReceipt, keep, kept, keptReceipt, keepReceipt, KEPT_FOR, type Counted, type Flat, type Referred, type SentCode } from './kept.ts';
+import { APART, forgetBallot, forgetReceipt, keep, kept, keptReceipt, keepReceipt, KEPT_FOR, type Counted, type Referred, type SentCode } from './kept.ts';
 import { listUsableChecks, listValidChecks, loadOwners, ownsSlip, type Approval, type HeldOwner } from './owners.ts';
 import type { Possession } from './work/engine.ts';
 import { groupedSerial } from './serial.ts';
@@ -63,7 +64,7 @@ export const state = reactive({
   /** Whether the link came from the service. This outlasts the session, for the receipt. */
   slipless: false,
   /** The slip's flat. A signed ballot can be resumed without a session, so it is kept separately. */
-  flat: undefined as Flat | undefined,
+  flat: undefined as Address | undefined,
   /** Whether the voter was recognised. */
   recognised: false,
   /** The voter was recognised, but too long ago: has to be recognised again. */

@@ -22,33 +22,7 @@ export interface SignedInOwner extends ClaimedIdentity {
   readonly check?: Schema<'AdvanceCheck'> | undefined;
 }
 
-export interface Session {
-  /** The active owner. Unset while the cookie is being read, or if it lists several owners and none is selected. */
-  readonly owner: SignedInOwner | undefined;
-  /** The owners whom this browser remembers. */
-  readonly remembered: readonly SignedInOwner[];
-  /** Sign-ins that ended because the phone number changed, the flat was sold or the owner signed out everywhere. */
-  readonly ended: readonly Schema<'EndedSignIn'>[];
-  readonly isLoading: boolean;
-  /** Resolves to `owner`, once the cookie has been read. */
-  findOwner(this: void): Promise<SignedInOwner | undefined>;
-  /** Runs a request with the owner's token. An expired token is renewed from the cookie if possible. */
-  withPass<T>(
-    this: void,
-    request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>,
-  ): Promise<T>;
-  signIn(this: void, proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void>;
-  /** Selects an owner who has just been identified, and keeps their token for this tab. */
-  keepFresh(this: void, owner: SignedInOwner): void;
-  /** Selects a remembered owner. Omit the ID to clear the selection, so that `OwnerGate` asks again. */
-  choose(this: void, id?: string): void;
-  /** Discards an expired token and reads the cookie again. */
-  renew(this: void): Promise<void>;
-  /**
-   * Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.isFresh`.
-   */
-  signOut(this: void, everywhere?: boolean): Promise<void>;
-}
+export type Session = ReturnType<typeof createSession>;
 
 const NOBODY = 'nobody';
 /**
@@ -65,15 +39,18 @@ function loadFreshOwner(key: string): SignedInOwner | undefined {
   return Date.now() < until ? owner : undefined;
 }
 
-function createSession(community: string): Session {
+function createSession(community: string) {
   const route = `communities/${encodeURIComponent(community)}/owner` as const;
   const passKey = `yepiao.owner.${community}.pass`;
   const choiceKey = `yepiao.owner.${community}.choice`;
   const freshOwner = shallowRef(loadFreshOwner(passKey));
+  /** The owners whom this browser remembers. */
   const rememberedOwners = shallowRef<readonly SignedInOwner[]>([]);
-  const ended = shallowRef<Session['ended']>([]);
+  /** Sign-ins that ended because the phone number changed, the flat was sold or the owner signed out everywhere. */
+  const ended = shallowRef<readonly Schema<'EndedSignIn'>[]>([]);
   const chosenId = ref(remembered(choiceKey));
   const isLoading = ref(true);
+  /** The active owner. Unset while the cookie is being read, or if it lists several owners and none is selected. */
   const owner = computed(() => {
     const all = rememberedOwners.value;
     return (
@@ -98,6 +75,7 @@ function createSession(community: string): Session {
     forget(passKey);
   }
 
+  /** Selects a remembered owner. Omit the ID to clear the selection, so that `OwnerGate` asks again. */
   function choose(id = NOBODY): void {
     dropFreshPass();
     chosenId.value = id;
@@ -106,6 +84,7 @@ function createSession(community: string): Session {
     else clearIdentity(community);
   }
 
+  /** Selects an owner who has just been identified, and keeps their token for this tab. */
   function keepFresh(signedIn: SignedInOwner): void {
     choose(signedIn.id);
     freshOwner.value = signedIn;
@@ -113,11 +92,13 @@ function createSession(community: string): Session {
     saveIdentity(community, signedIn);
   }
 
+  /** Resolves to `owner`, once the cookie has been read. */
   async function findOwner(): Promise<SignedInOwner | undefined> {
     await resuming;
     return owner.value;
   }
 
+  /** Discards an expired token and reads the cookie again. */
   async function renew(): Promise<void> {
     // The new token must belong to the same owner, even if the cookie now lists only someone else.
     chosenId.value = owner.value?.id ?? chosenId.value;
@@ -129,16 +110,8 @@ function createSession(community: string): Session {
   const leave = (body: { id: string; everywhere?: boolean }, pass = '') =>
     fetchJson(`${route}/leave`, { body, withCookies: true, headers: { 'Yepiao-Secret': pass } });
 
-  const session = reactive({
-    owner,
-    remembered: rememberedOwners,
-    ended,
-    isLoading,
-    findOwner,
-    choose,
-    keepFresh,
-    renew,
-    async withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
+  /** Runs a request with the owner's token. An expired token is renewed from the cookie if possible. */
+  async function withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
       const attempt = async (): Promise<T> =>
         request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
 
@@ -149,9 +122,10 @@ function createSession(community: string): Session {
         await renew();
         if (!owner.value) throw reason;
         return attempt();
-      }
-    },
-    async signIn(proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void> {
+}
+}
+
+async function signIn(proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void> {
       const body = { ...proof, remember: shouldRemember };
       const signedIn = toOwner(await fetchJson(`${route}/pass`, { body, withCookies: true, headers: key(body) }), true);
 
@@ -161,15 +135,18 @@ function createSession(community: string): Session {
       if (shouldRemember || ended.value.length > 0) await resume();
 
       keepFresh(signedIn);
-    },
-    async signOut(everywhere = false): Promise<void> {
+}
+
+/** Makes this browser forget the owner. `everywhere` ends all their sign-ins, and needs `owner.isFresh`. */
+async function signOut(everywhere = false): Promise<void> {
       if (!owner.value) return;
       await leave({ id: owner.value.id, everywhere }, owner.value.pass);
       await resume();
       choose();
-    },
-  });
-  return session;
+}
+
+const state = { owner, remembered: rememberedOwners, ended, isLoading };
+return reactive({ ...state, findOwner, choose, keepFresh, renew, withPass, signIn, signOut });
 }
 
 const sessions = new Map<string, Session>();

@@ -2,40 +2,30 @@
 import { computed, reactive, ref } from 'vue';
 import { room } from '../../base/figures.ts';
 import { loadIdentity } from '../../base/identity/identity.ts';
-import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
+import { useSession } from '../../base/identity/session.ts';
 import { sendsNotices } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { readMobile } from './phone.ts';
 import { emptyStatement, readStatement, type Statement } from './statement.ts';
 
-export interface Sender {
-  readonly owner: SignedInOwner | undefined;
-  /** Whether the user must enter a name, flat and contact. False while the cookie is being read. */
-  readonly isTyping: boolean;
-  /** The owners who can be selected as the sender. */
-  readonly choices: readonly SignedInOwner[];
-  /** Selects an owner. Omit the ID to enter the details manually. */
-  choose(this: void, id?: string): void;
-  /** Calls `request` with the statement's fields and, if an owner is signed in, their token. */
-  send<T>(
-    this: void,
-    statement: Statement,
-    request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>,
-  ): Promise<T>;
-}
+export type Sender = ReturnType<typeof useSender>;
 
-export function useSender(community: string): Sender {
+export function useSender(community: string) {
   const session = useSession(community);
   const wantsToType = ref(false);
   const owner = computed(() => (wantsToType.value ? undefined : session.owner));
   return reactive({
     owner,
+    /** Whether the user must enter a name, flat and contact. False while the cookie is being read. */
     isTyping: computed(() => !owner.value && !session.isLoading),
+    /** The owners who can be selected as the sender. */
     choices: computed(() => (session.owner ? [session.owner] : session.remembered)),
+    /** Selects an owner. Omit the ID to enter the details manually. */
     choose(id?: string): void {
       wantsToType.value = id === undefined;
       if (id !== undefined && id !== session.owner?.id) session.choose(id);
     },
+    /** Calls `request` with the statement's fields and, if an owner is signed in, their token. */
     async send<T>(
       statement: Statement,
       request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>,

@@ -1,15 +1,7 @@
 /** Judges a file by its content as soon as it is chosen, because the upload may come several steps later. */
-import { computed, ref, shallowRef, type Ref } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { decodePicture, isPdf, prepared, readHead } from './photo.ts';
-
-export interface FileChoice {
-  readonly isChecking: Readonly<Ref<boolean>>;
-  /** Why the last file was not taken. */
-  readonly complaint: Readonly<Ref<Bilingual | undefined>>;
-  /** Calls `keep` with the file to upload, unless there is a complaint. */
-  choose(this: void, picked: Blob, keep: (file: Blob) => unknown): Promise<void>;
-}
 
 export const PDF = 'application/pdf';
 /** The server's limit. */
@@ -59,10 +51,12 @@ async function judge(picked: Blob, allowsPdf: boolean): Promise<Blob | Bilingual
   return (await isServerFormat(file)) ? file : TEXTS.otherFormat;
 }
 
-export function useFileChoice(accepts: 'photos' | 'documents'): FileChoice {
+export function useFileChoice(accepts: 'photos' | 'documents') {
   const pendingCount = ref(0);
+  /** Why the last file was not taken. */
   const complaint = shallowRef<Bilingual>();
 
+  /** Calls `keep` with the file to upload, unless there is a complaint. */
   async function choose(picked: Blob, keep: (file: Blob) => unknown): Promise<void> {
     pendingCount.value += 1;
     complaint.value = undefined;

@@ -7,13 +7,14 @@ import { computed, nextTick, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { ResponseBody } from '../../api/responses.ts';
 import { fetchJson, type Refused } from '../../base/api.ts';
 import { deadline } from '../../base/figures.ts';
+import type { Address } from '../../base/identity/identity.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { asRefused, toQueryString, useQuery, type Page } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { linkToObjection, type Flat } from '../objections/flat.ts';
+import { linkToObjection } from '../objections/flat.ts';
 import { path } from '../poll.ts';
 import RollVoters from './RollVoters.vue';
 import { W as TEXTS } from './words.ts';
@@ -37,7 +38,7 @@ defineSlots<{
   /** Shown if the flat is not on the list. */
   none(): unknown;
   /** Additional actions for the voters who were found. */
-  found?(given: { voters: Voters['items']; flat: Flat }): unknown;
+  found?(given: { voters: Voters['items']; flat: Address }): unknown;
   /** Shown after the display period has ended. */
   over(): unknown;
 }>();
@@ -54,7 +55,7 @@ const totals = useQuery(() => read({ limit: 1 }));
 const room = ref('');
 const found = shallowRef<Voters['items']>();
 /** The flat that was searched for, spelled as in the list. */
-const flat = shallowRef<Flat>();
+const flat = shallowRef<Address>();
 const problem = shallowRef<Refused>();
 const showsFullList = ref(false);
 const answer = ref<HTMLElement>();
