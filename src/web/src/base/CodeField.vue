@@ -9,15 +9,7 @@
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import './styles/code-field.css';
 
-const {
-  inputId,
-  hint = '',
-  hintId,
-  wrong = '',
-  most = 40,
-  boxes,
-  isNumeric,
-} = defineProps<{
+const { inputId, hint, hintId, wrong, boxes, isNumeric } = defineProps<{
   label: string;
   /** Shows the label only to screen readers, as in a table whose row already names the field. */
   hidesLabel?: boolean;
@@ -28,7 +20,7 @@ const {
   placeholder?: string;
   /** An error message. */
   wrong?: string | undefined;
-  /** The maximum number of characters. */
+  /** The maximum number of characters, 40 by default. */
   most?: number;
   /** Draws a box for each of this many digits. Unless the field is numeric, it also takes an ID number's X. */
   boxes?: number;
@@ -107,7 +99,7 @@ watch(
         :type="isMasked ? 'password' : 'text'"
         :value="code"
         :placeholder="placeholder"
-        :maxlength="boxes ? undefined : most"
+        :maxlength="boxes ? undefined : (most ?? 40)"
         :required="!optional"
         :readonly="isPressed"
         :inputmode="isNumeric ? 'numeric' : 'email'"

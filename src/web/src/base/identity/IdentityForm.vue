@@ -32,21 +32,7 @@ import {
 import OtherWays from './OtherWays.vue';
 import { useStep, type Step } from './step.ts';
 
-const {
-  community,
-  draft,
-  title,
-  heading,
-  sendLabel,
-  label,
-  sendCode,
-  resendCode,
-  submit,
-  check,
-  phone,
-  isPhoneOnly,
-  ways,
-} = defineProps<{
+const { community, draft, title, heading, sendCode, resendCode, submit, check, phone, isPhoneOnly } = defineProps<{
   community: string;
   /** The storage key under which the tab saves the input. */
   draft: string;

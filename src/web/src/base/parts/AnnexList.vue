@@ -11,13 +11,7 @@ import { size } from '../figures.ts';
 import '../styles/annexes.css';
 import AppIcon from './AppIcon.vue';
 
-const {
-  poll = '',
-  base = '',
-  annexes = [],
-  pending = false,
-  erased = false,
-} = defineProps<{
+const { poll, base, pending, erased } = defineProps<{
   /** The poll's id. */
   poll?: string;
   /** An alternative to `poll`: the base URL to which each file's digest is appended. */
@@ -37,7 +31,7 @@ const TEXTS = {
     'If WeChat does not open it, press and hold this address and copy it into the phone’s browser.',
   ),
 };
-const addressOf = (annex: Annex): string => (base ? `${base}/${annex.sha256}` : annexPath(poll, annex));
+const addressOf = (annex: Annex): string => (base ? `${base}/${annex.sha256}` : annexPath(poll ?? '', annex));
 const isClosed = computed(() => pending || erased);
 const isWeChat = navigator.userAgent.includes('MicroMessenger');
 const { origin } = location;
@@ -46,7 +40,7 @@ const tapped = ref('');
 </script>
 
 <template>
-  <ul v-if="annexes.length > 0" class="annexes">
+  <ul v-if="annexes?.length" class="annexes">
     <li v-for="annex in annexes" :key="annex.sha256">
       <component
         :is="isClosed ? 'div' : 'a'"

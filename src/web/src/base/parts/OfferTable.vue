@@ -9,11 +9,7 @@ import { fitSideBySide, listPoints, type Offer } from '../comparison.ts';
 import { large } from '../size.ts';
 import '../styles/offers.css';
 
-const {
-  columns,
-  offers,
-  shares = [],
-} = defineProps<{
+const { columns, offers, shares } = defineProps<{
   columns: readonly string[];
   offers: readonly Offer[];
   /** The user's share of each offer, in fen. */
@@ -36,9 +32,7 @@ onMounted(() => {
   measure();
   if (table.value) observer.observe(table.value);
 });
-onBeforeUnmount(() => {
-  observer.disconnect();
-});
+onBeforeUnmount(() => observer.disconnect());
 watch(large, measure, { flush: 'post' });
 
 const hasColumns = computed(() =>

@@ -2,13 +2,7 @@
 /** A progress bar with a threshold marker. It is hidden from screen readers, so show the numbers beside it as text. */
 import '../styles/figures.css';
 
-const {
-  part,
-  most,
-  whole,
-  needed,
-  pale = false,
-} = defineProps<{
+const { whole } = defineProps<{
   part: number;
   /** The upper bound, if `part` is only a lower one. */
   most?: number;

@@ -24,11 +24,7 @@ import RequestCard from './RequestCard.vue';
 import { saveTicket, loadSavedRequests, type SavedRequest } from './tickets.ts';
 import { CHOICES, listSteps, OFFICE, REQUEST_TEXTS } from './words.ts';
 
-const {
-  poll,
-  ways,
-  ownRequests = [],
-} = defineProps<{
+const { poll, ways, ownRequests } = defineProps<{
   poll: Schema<'PublicPoll'>;
   ways: readonly Way[];
   /** The signed-in owner's requests, which may have been made on another phone. */
@@ -51,7 +47,7 @@ const savedRequests = useQuery(async (): Promise<SavedRequest[]> => {
   if (localRequests.some(({ request }) => isPending(request))) return localRequests;
 
   // Prefer the signed-in owner's requests, which have more detail than those loaded by ticket.
-  const own = ownRequests.filter((request) => request.poll === poll.id && ways.includes(request.way));
+  const own = (ownRequests ?? []).filter((request) => request.poll === poll.id && ways.includes(request.way));
   return own.length > 0 ? own.map((request) => ({ flat: '', request })) : localRequests;
 });
 const created = shallowRef<SavedRequest>();

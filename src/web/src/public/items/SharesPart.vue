@@ -14,11 +14,7 @@ import { asRefused, toQueryString, type Answer } from '../../base/query.ts';
 import '../../base/styles/cost.css';
 import { bilingual, t } from '../../i18n/index.ts';
 
-const {
-  community,
-  source,
-  final = false,
-} = defineProps<{
+const { community, source } = defineProps<{
   community: string;
   /** The API path of the table of shares. */
   source: `polls/${string}/shares` | `communities/${string}/board/${string}/shares`;
