@@ -29,7 +29,7 @@ import { TEXTS } from './ruling-words.ts';
 import RulingDetails from './RulingDetails.vue';
 import SecondTallyCard from './SecondTallyCard.vue';
 import SentenceList from './SentenceList.vue';
-import type { Result, ResultPoll } from './shape.ts';
+import type { Decided, Result, ResultPoll } from './shape.ts';
 import VerdictCard from './VerdictCard.vue';
 import { explainHiddenAreas, W as RESULT_TEXTS } from './words.ts';
 
@@ -52,15 +52,9 @@ defineSlots<{
 const agenda = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
 const items = computed(() => agenda.value.filter((_, index) => !result.annulled.includes(index)));
 const annulled = computed(() => agenda.value.filter((_, index) => result.annulled.includes(index)));
-const elections = computed(() =>
-  items.value.flatMap(({ item, number }) => (item.type === 'committee' ? [{ item, number }] : [])),
-);
-const choices = computed(() =>
-  items.value.flatMap(({ item, number }) => (item.type === 'choice' ? [{ item, number }] : [])),
-);
-const matters = computed(() =>
-  items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])),
-);
+const listItems = <Type extends Decided['type']>(type: Type) =>
+  items.value.filter((entry): entry is { item: Extract<Decided, { type: Type }>; number: number } => entry.item.type === type);
+const matters = computed(() => listItems('matter'));
 
 /** The tie-breaking draw, provided that repeating it on this device gives the same result. */
 const checkedLot = computed(() => {
@@ -100,7 +94,7 @@ const channels = computed(() => {
     </section>
     <div class="side-by-side">
       <CommitteeResult
-        v-for="{ item, number } in elections"
+        v-for="{ item, number } in listItems('committee')"
         :key="number"
         :item="item"
         :number="number"
@@ -111,7 +105,7 @@ const channels = computed(() => {
         :is-public="isPublic"
       />
       <ChoiceResult
-        v-for="{ item, number } in choices"
+        v-for="{ item, number } in listItems('choice')"
         :key="number"
         :item="item"
         :number="number"

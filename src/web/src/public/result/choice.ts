@@ -17,11 +17,7 @@ const TEXTS = {
   threeQuarters: bilingual('人数和面积都要达到四分之三（竖线）', 'both bars have to reach the mark at three quarters'),
 };
 
-export function findRequiredVotes({ majority, readings }: Choice): {
-  rule: Bilingual;
-  people: Bilingual;
-  area: Bilingual;
-} {
+export function findRequiredVotes({ majority, readings }: Choice): Record<'rule' | 'people' | 'area', Bilingual> {
   const whole = readings.by_rule.took_part;
   if (majority !== 'special')
     return { rule: TEXTS.half, people: peopleNeeded(overHalf(whole.people)), area: areaNeeded(whole.area) };

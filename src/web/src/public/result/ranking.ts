@@ -2,19 +2,9 @@
 import type { Schema } from '../../base/query.ts';
 import type { Committee } from './shape.ts';
 
-export type Standing =
-  | 'elected'
-  | 'unseated'
-  | 'drawn'
-  | 'alternate'
-  | 'tied'
-  | 'tiedAlternate'
-  | 'struck'
-  | 'outranked'
-  | 'notElected'
-  | 'fewPeople'
-  | 'littleArea'
-  | 'fewOfBoth';
+/** The standings of candidates who have both majorities. */
+const WITH_MAJORITY = ['elected', 'unseated', 'drawn', 'alternate', 'tied', 'tiedAlternate', 'outranked'] as const;
+export type Standing = (typeof WITH_MAJORITY)[number] | 'struck' | 'notElected' | 'fewPeople' | 'littleArea' | 'fewOfBoth';
 
 export interface Ranked {
   /** The zero-based index in the published candidate list. */
@@ -91,19 +81,9 @@ export function rankCandidates({ options, readings }: Committee, struck: readonl
   });
 }
 
-const WITH_MAJORITY: readonly Standing[] = [
-  'elected',
-  'unseated',
-  'drawn',
-  'alternate',
-  'tied',
-  'tiedAlternate',
-  'outranked',
-];
-
 /** Says how area shaped the ranking, if the head counts alone do not explain it. */
 export function findAreaInfluence(ranked: readonly Ranked[]): 'equalByArea' | 'rankedWithArea' | undefined {
-  const contenders = ranked.filter(({ standing }) => WITH_MAJORITY.includes(standing));
+  const contenders = ranked.filter(({ standing }) => WITH_MAJORITY.some((other) => other === standing));
   const leads = contenders.flatMap(({ rank, votes }, index) => {
     const next = contenders[index + 1];
     return next && next.rank !== rank ? [votes.people - next.votes.people] : [];
