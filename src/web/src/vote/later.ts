@@ -1,31 +1,24 @@
 /** Components that load in the background while the voter reads the first screen. */
-import { defineAsyncComponent, shallowRef } from 'vue';
+import { defineAsyncComponent, shallowRef, type AsyncComponentLoader, type Component } from 'vue';
 
-const LOADERS = {
-  aside: () => import('./parts/AsideScreen.vue'),
-  check: () => import('./parts/CheckScreen.vue'),
-  denial: () => import('./parts/DenialScreen.vue'),
-  newOwner: () => import('./parts/NewOwnerLink.vue'),
-  official: () => import('./parts/OfficialPart.vue'),
-  otherWays: () => import('../base/identity/OtherWays.vue'),
-  receipt: () => import('./parts/ReceiptPicture.vue'),
-  registerRow: () => import('./parts/RegisterRow.vue'),
-  reminder: () => import('./parts/ReminderPart.vue'),
-  standing: () => import('./parts/StandingPart.vue'),
-  witnessNames: () => import('./parts/WitnessNames.vue'),
-};
+const loaders: (() => Promise<unknown>)[] = [loadBallotScreens];
 
-export const AsideScreen = defineAsyncComponent(LOADERS.aside);
-export const CheckScreen = defineAsyncComponent(LOADERS.check);
-export const DenialScreen = defineAsyncComponent(LOADERS.denial);
-export const NewOwnerLink = defineAsyncComponent(LOADERS.newOwner);
-export const OfficialPart = defineAsyncComponent(LOADERS.official);
-export const OtherWays = defineAsyncComponent(LOADERS.otherWays);
-export const ReceiptPicture = defineAsyncComponent(LOADERS.receipt);
-export const RegisterRow = defineAsyncComponent(LOADERS.registerRow);
-export const ReminderPart = defineAsyncComponent(LOADERS.reminder);
-export const StandingPart = defineAsyncComponent(LOADERS.standing);
-export const WitnessNames = defineAsyncComponent(LOADERS.witnessNames);
+function loadLater<Loaded extends Component>(load: AsyncComponentLoader<Loaded>): Loaded {
+  loaders.push(load);
+  return defineAsyncComponent(load);
+}
+
+export const AsideScreen = loadLater(() => import('./parts/AsideScreen.vue'));
+export const CheckScreen = loadLater(() => import('./parts/CheckScreen.vue'));
+export const DenialScreen = loadLater(() => import('./parts/DenialScreen.vue'));
+export const NewOwnerLink = loadLater(() => import('./parts/NewOwnerLink.vue'));
+export const OfficialPart = loadLater(() => import('./parts/OfficialPart.vue'));
+export const OtherWays = loadLater(() => import('../base/identity/OtherWays.vue'));
+export const ReceiptPicture = loadLater(() => import('./parts/ReceiptPicture.vue'));
+export const RegisterRow = loadLater(() => import('./parts/RegisterRow.vue'));
+export const ReminderPart = loadLater(() => import('./parts/ReminderPart.vue'));
+export const StandingPart = loadLater(() => import('./parts/StandingPart.vue'));
+export const WitnessNames = loadLater(() => import('./parts/WitnessNames.vue'));
 
 /** The screens from the first question to the receipt, once they are loaded. */
 export const ballotScreens = shallowRef<typeof import('./ballot-screens.ts')>();
@@ -36,5 +29,5 @@ export async function loadBallotScreens(): Promise<void> {
 
 /** Preloads every component in case the connection drops later. */
 export const loadAhead = (): void => {
-  for (const load of [loadBallotScreens, ...Object.values(LOADERS)]) load().catch(() => undefined);
+  for (const load of loaders) load().catch(() => undefined);
 };

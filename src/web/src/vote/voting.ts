@@ -139,17 +139,19 @@ async function attempt(work: () => Promise<void>, retry: () => Promise<void> = (
   }
 }
 
+function showTrouble(trouble: Trouble): void {
+  state.trouble = trouble;
+  state.screen = 'trouble';
+}
+
 function stop(reason: unknown, retry?: () => Promise<void>): void {
   // The browser is not to blame, and `first.js` has already offered a reload.
   if (reason instanceof NotLoaded) return;
 
-  if (reason instanceof Refused) {
-    const again = reason.status === 0 || reason.status === 429 || reason.status >= 500 || reason.code === 'busy';
-    state.trouble = { code: reason.code, refused: reason, ...(again && retry && { retry }) };
-  } else {
-    state.trouble = { code: reason instanceof Unfit ? 'differs' : 'browser' };
-  }
-  state.screen = 'trouble';
+  if (!(reason instanceof Refused)) return showTrouble({ code: reason instanceof Unfit ? 'differs' : 'browser' });
+
+  const again = reason.status === 0 || reason.status === 429 || reason.status >= 500 || reason.code === 'busy';
+  showTrouble({ code: reason.code, refused: reason, ...(again && retry && { retry }) });
 }
 
 /** Whether this browser lacks something without which nobody can vote. */
@@ -173,8 +175,7 @@ export async function start(poll: string | undefined, fresh: Slip | undefined): 
   const same = old && (!fresh || old.slip.credential === fresh.credential) ? old : undefined;
   slip = fresh ?? same?.slip;
   if (!slip) {
-    state.trouble = { code: 'no_slip' };
-    state.screen = 'trouble';
+    showTrouble({ code: 'no_slip' });
     return loadPoll(poll);
   }
   forgetReceipt();
@@ -518,10 +519,9 @@ async function sendBallot(): Promise<void> {
     const retry = (): Promise<void> => attempt(sendBallot, sendBallot);
     // In flight: an earlier attempt has arrived and is still being checked.
     const isBusy = reason.status === 429 || (reason.status >= 500 && reason.code !== 'restored') || reason.code === 'cast_in_flight';
-    if (reason.status === 0) state.trouble = { code: 'unknown_fate', refused: reason, retry };
-    else if (isBusy) state.trouble = { code: 'sending_busy', refused: reason, retry };
-    else return stop(reason, retry);
-    state.screen = 'trouble';
+    if (reason.status === 0) showTrouble({ code: 'unknown_fate', refused: reason, retry });
+    else if (isBusy) showTrouble({ code: 'sending_busy', refused: reason, retry });
+    else stop(reason, retry);
   }
 }
 
@@ -555,9 +555,7 @@ async function acceptReceipt({ tracker }: Cast, { receipt }: Schemas['Receipt'])
   try {
     promise = await machine('verify', { receipt, tracker });
   } catch {
-    state.trouble = { code: 'receipt_false', evidence: { tracker, receipt } };
-    state.screen = 'trouble';
-    return;
+    return showTrouble({ code: 'receipt_false', evidence: { tracker, receipt } });
   }
   state.step = 3;
   let seen = false;
@@ -568,11 +566,7 @@ async function acceptReceipt({ tracker }: Cast, { receipt }: Schemas['Receipt'])
     await machine('verify', { receipt, tracker, log: { checkpoint, proof } });
     seen = true;
   } catch (reason) {
-    if (reason instanceof Unfit) {
-      state.trouble = { code: 'receipt_false', evidence: { tracker, receipt } };
-      state.screen = 'trouble';
-      return;
-    }
+    if (reason instanceof Unfit) return showTrouble({ code: 'receipt_false', evidence: { tracker, receipt } });
     // Without a connection the promise stands all the same; it can be looked up later.
   }
   state.counted = { poll, flat: state.flat, tracker, receipt, time: promise.time, seen, about: state.poll ? fullTitleOf(state.poll) : '' };
@@ -599,8 +593,7 @@ export function leave(): void {
   forgetReceipt();
   forgetSecrets();
   state.aside = undefined;
-  state.trouble = { code: 'cleared' };
-  state.screen = 'trouble';
+  showTrouble({ code: 'cleared' });
 }
 
 export const slipSerial = (): string => slip?.serial ?? '';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** An objection to this voter's ballot (我没投过) or to the approval of another phone (不是我办的), which staff must answer in public. */
 import { ref } from 'vue';
-import { fetchJson, nextStep, Refused } from '../../base/api.ts';
+import { fetchJson, nextStep } from '../../base/api.ts';
 import { room } from '../../base/figures.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
@@ -9,16 +9,16 @@ import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import { slipSerial, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { T } from './denial-words.ts';
+import { guarding } from './guarding.ts';
 import TitleLine from './TitleLine.vue';
 
 const { isAboutApproval } = defineProps<{ isAboutApproval: boolean }>();
 const [name, contact, more] = [ref(''), ref(''), ref('')];
-const busy = ref(false);
+const { problem, busy, guarded } = guarding();
 const wanting = ref(false);
-const problem = ref<Refused>();
 const number = ref<number>();
 
-async function object(): Promise<number> {
+async function object(): Promise<void> {
   const { voter, counts, approved_at: approvedAt = '' } = state.session ?? {};
   const complaint = isAboutApproval ? T.notRegistered(slipSerial(), approvedAt) : T.notCast(slipSerial(), counts?.at ?? '—');
   const body = {
@@ -28,21 +28,12 @@ async function object(): Promise<number> {
     contact: contact.value.trim(),
     text: complaint + more.value.trim(),
   };
-  return (await fetchJson(`polls/${state.poll?.id ?? ''}/objections`, { body })).number;
+  number.value = (await fetchJson(`polls/${state.poll?.id ?? ''}/objections`, { body })).number;
 }
 
 async function send(): Promise<void> {
   wanting.value = name.value.trim() === '' || contact.value.replace(/\D/g, '').length < 7;
-  if (busy.value || wanting.value) return;
-  busy.value = true;
-  problem.value = undefined;
-  try {
-    number.value = await object();
-  } catch (reason) {
-    problem.value = reason instanceof Refused ? reason : new Refused('otherwise', '');
-  } finally {
-    busy.value = false;
-  }
+  if (!wanting.value) await guarded(object);
 }
 </script>
 
