@@ -8,6 +8,7 @@ import { moment, short } from '../base/figures.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import { service, serviceNow } from '../base/service.ts';
 import { locale, type Bilingual } from '../i18n/index.ts';
+import { action } from './action.ts';
 import BarFrame from './BarFrame.vue';
 import { findNextAction, RESTART } from './guidance.ts';
 import RoleMenu from './RoleMenu.vue';
@@ -58,14 +59,14 @@ const isNextStep = computed(() => step.value !== RESTART);
 
     <template #menu><RoleMenu @click="isOpen = false" /></template>
     <template #below>
-      <div v-if="tour.problem" class="demo-problem bad row" role="alert">
-        <span class="grow">{{ tour.problem }}</span>
-        <button type="button" class="demo-button" @click="tour.problem = ''">
+      <div v-if="action.problem" class="demo-problem bad row" role="alert">
+        <span class="grow">{{ action.problem }}</span>
+        <button type="button" class="demo-button" @click="action.problem = ''">
           <span>{{ t(TEXTS.dismiss) }}</span>
         </button>
         <button type="button" class="demo-button" @click="restart"><span>{{ t(TEXTS.restart) }}</span></button>
       </div>
-      <div v-if="tour.waiting" class="demo-veil" role="status"><div>{{ t(tour.waiting) }}</div></div>
+      <div v-if="action.waiting" class="demo-veil" role="status"><div>{{ t(action.waiting) }}</div></div>
     </template>
   </BarFrame>
 </template>

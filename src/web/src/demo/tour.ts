@@ -2,10 +2,10 @@
 import { shallowReactive } from 'vue';
 import { fetchDemo, signInAs } from '../base/demo.ts';
 import { remember, remembered } from '../base/memory.ts';
-import { asRefused } from '../base/query.ts';
 import { keepDemoBallot, service } from '../base/service.ts';
 import type { Role } from '../desk/screen.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
+import { act, action } from './action.ts';
 import { forgetSms } from './sms.ts';
 import { TEXTS } from './words.ts';
 
@@ -33,14 +33,7 @@ export interface Person {
   readonly role: Role;
 }
 
-interface Tour {
-  progress: Progress | undefined;
-  /** The status message shown while the visitor waits. */
-  waiting: Bilingual | undefined;
-  problem: string;
-}
-
-export const tour = shallowReactive<Tour>({ progress: undefined, waiting: undefined, problem: '' });
+export const tour = shallowReactive<{ progress?: Progress }>({});
 
 /** The login of the committee's director in the neighbouring community. */
 export const DIRECTOR = 'zhuren';
@@ -91,42 +84,15 @@ async function waitUntilIdle(): Promise<Progress> {
   }
 }
 
-/** Navigates with a full reload, even if only the fragment differs, because the user or the clock has changed. */
-function visit(address: string): void {
-  const { origin, pathname } = new URL(address, location.href);
-  const isSamePage = origin === location.origin && pathname === location.pathname;
-  if (!isSamePage) return location.assign(address);
-
-  history.pushState(null, '', address);
-  location.reload();
-}
-
-/** Runs one shortcut at a time. `findAddress` returns the URL to open, or `undefined` to stay on the page. */
-async function lead(
-  waiting: Bilingual,
-  findAddress: (progress: Progress) => Promise<string | undefined> | string,
-): Promise<void> {
-  if (tour.waiting) return;
-
-  tour.waiting = waiting;
-  tour.problem = '';
-  try {
-    const address = await findAddress(await waitUntilIdle());
-    if (address) return visit(address);
-  } catch (reason) {
-    tour.problem = asRefused(reason).message;
-  }
-  tour.waiting = undefined;
-}
-
-// A page restored from the back/forward cache would otherwise still show the waiting message.
-addEventListener('pageshow', () => (tour.waiting = undefined));
+/** Runs a shortcut once the demo is idle. `findAddress` returns the URL to open, or `undefined` to stay on the page. */
+const lead = (waiting: Bilingual, findAddress: (progress: Progress) => Promise<string | undefined> | string): Promise<void> =>
+  act(waiting, async () => findAddress(await waitUntilIdle()));
 
 /** Runs a demo job and returns whether it succeeded. */
 async function runJob(job: 'close' | 'count' | 'restart'): Promise<boolean> {
   await fetchDemo(`demo/${job}`, {});
   const { failed } = await waitUntilIdle();
-  if (failed) tour.problem = t(failed);
+  if (failed) action.problem = t(failed);
   return !failed;
 }
 

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Lets the visitor look around in each role, or start over. */
 import { ref } from 'vue';
+import { act } from '../demo/action.ts';
 import { locale, type Bilingual } from '../i18n/index.ts';
-import { act, enterConsole, restart } from './actions.ts';
+import { enterConsole, restart } from './actions.ts';
 import { tour } from './report.ts';
 import { TEXTS } from './words.ts';
 

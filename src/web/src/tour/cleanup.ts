@@ -2,7 +2,8 @@
  * Removes what a tour has left in the browser, because identities and drafts may hold a real owner's name. A real
  * service may use the same origin at other times, so shared storage loses only what belongs to the tour.
  */
-import { remember, remembered } from '../base/memory.ts';
+import { readFromDevice, saveOnDevice } from '../base/device-memory.ts';
+import { parseStored, remember, remembered } from '../base/memory.ts';
 import { deleteTourPhotos } from '../base/photo-store.ts';
 
 interface Run {
@@ -25,21 +26,7 @@ function forgetInTab(): void {
 }
 
 /** The last run that any tab of this browser has seen. */
-function loadRun(): Run | undefined {
-  try {
-    return (JSON.parse(localStorage.getItem(RUN_KEY) ?? 'null') as Run | null) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function saveRun(run: Run): void {
-  try {
-    localStorage.setItem(RUN_KEY, JSON.stringify(run));
-  } catch {
-    // Then the forms cannot save anything there either.
-  }
-}
+const loadRun = (): Run | undefined => parseStored<Run>(readFromDevice(RUN_KEY));
 
 async function forgetInBrowser(scopes: Run['scopes']): Promise<void> {
   const keys = Object.keys(localStorage).filter((key) => scopes.some((scope) => key.includes(scope)));
@@ -65,5 +52,5 @@ export async function noteRun(id: string, scopes: readonly string[]): Promise<vo
   if (known?.id === id && scopes.length === 0) return;
 
   if (known && known.id !== id) await forgetInBrowser(known.scopes);
-  saveRun({ id, scopes });
+  saveOnDevice(RUN_KEY, JSON.stringify({ id, scopes } satisfies Run));
 }

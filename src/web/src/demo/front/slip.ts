@@ -2,6 +2,7 @@
 import { computed, onBeforeUnmount, ref, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
 import { remember, remembered } from '../../base/memory.ts';
 import { service } from '../../base/service.ts';
+import { action } from '../action.ts';
 import { isSlipUnused, refreshProgress, takeSlip, tour, type Slip } from '../tour.ts';
 
 const VOTED_KEY = 'yepiao.demo.voted';
@@ -30,7 +31,7 @@ export function useSlip(): { slip: Ref<Slip | undefined>; hasVoted: ComputedRef<
   }
 
   async function check(): Promise<void> {
-    if (document.hidden || tour.waiting) return;
+    if (document.hidden || action.waiting) return;
     await refreshProgress();
 
     const poll = openPoll.value;

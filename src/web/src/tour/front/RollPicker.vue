@@ -1,19 +1,16 @@
 <script setup lang="ts">
 /** A button that asks for a spreadsheet and uploads it. */
 import { useTemplateRef } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { uploadRoll } from './upload.ts';
 
 defineOptions({ inheritAttrs: false });
 
 const input = useTemplateRef<HTMLInputElement>('input');
 
-function upload(): void {
-  const file = input.value?.files?.[0];
-  if (!input.value || !file) return;
-
-  void uploadRoll(file);
-  // The visitor may correct the file and choose it again.
-  input.value.value = '';
+function upload(event: Event): void {
+  const [file] = takeFiles(event);
+  if (file) void uploadRoll(file);
 }
 </script>
 

@@ -2,9 +2,9 @@
 /** The tour's first screen: its five steps, and the choice of roll. */
 import { ArrowRight, CircleCheck, FileSpreadsheet, Laptop, QrCode, ShieldCheck } from 'lucide';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { action } from '../../demo/action.ts';
 import { t } from '../../i18n/index.ts';
 import houses from '../../start/houses.svg?inline';
-import { action } from '../actions.ts';
 import candidates from '../pictures/candidates.svg?inline';
 import portrait from '../pictures/portrait.svg?inline';
 import { STEPS } from '../steps.ts';

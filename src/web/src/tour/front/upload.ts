@@ -4,8 +4,8 @@ import { offline } from '../../base/api.ts';
 import { fetchDemo } from '../../base/demo.ts';
 import type { ClaimedIdentity } from '../../base/identity/identity.ts';
 import { remember, remembered } from '../../base/memory.ts';
+import { act } from '../../demo/action.ts';
 import { bilingual, languageTag, type Bilingual } from '../../i18n/index.ts';
-import { act } from '../actions.ts';
 import { waitUntilIdle } from '../report.ts';
 
 export interface LeftOutRow extends Bilingual {
