@@ -9,7 +9,6 @@ export type Poll = Schema<'PublicPoll'> & {
   /** Whether a cancelled poll had been opened: then it has a log. */
   readonly opened?: boolean;
 };
-export type Item = Poll['items'][number];
 
 export const poll = shallowRef<Poll>();
 export const problem = shallowRef<Refused>();

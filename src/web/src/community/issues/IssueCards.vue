@@ -11,13 +11,10 @@ defineProps<{ issues: readonly Issue[] }>();
 
 function describeLatestReply({ replies, party }: Issue): string {
   const lastReply = replies.filter(({ text }) => text).pop();
-  if (lastReply)
-    return t(
-      bilingual(
-        `${formatReplyAuthor(lastReply).zh}：${lastReply.text}`,
-        `${formatReplyAuthor(lastReply).en}: ${lastReply.text}`,
-      ),
-    );
+  if (lastReply) {
+    const { zh, en } = formatReplyAuthor(lastReply);
+    return t(bilingual(`${zh}：${lastReply.text}`, `${en}: ${lastReply.text}`));
+  }
   return party ? t(bilingual(`由${PARTIES[party].zh}办理`, `Responsible: ${PARTIES[party].en}`)) : '';
 }
 

@@ -8,11 +8,7 @@ import { expectedGroups, groupsOfSpeaker, typedGroups } from '../../participants
 import { TEXTS } from '../words.ts';
 import OwnDigits from './OwnDigits.vue';
 
-const {
-  digest,
-  own,
-  speaker = 0,
-} = defineProps<{
+const { digest, own, speaker } = defineProps<{
   digest: string;
   /** This trustee's number. */
   own: number;

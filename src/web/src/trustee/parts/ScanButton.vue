@@ -13,11 +13,7 @@ import { t, type Bilingual } from '../../i18n/index.ts';
 import { judgeScan } from '../../participants/digits.ts';
 import { SCAN_PROBLEMS, TEXTS } from '../words.ts';
 
-const {
-  digest,
-  own,
-  speaker = 0,
-} = defineProps<{
+const { digest, own, speaker } = defineProps<{
   digest: string;
   /** This trustee's number. */
   own: number;
