@@ -20,7 +20,6 @@ import { has, opens, PARTS, type Part } from './states.ts';
 import { W as SHARED } from '../base/words.ts';
 import { isWide } from './wide.ts';
 import { W } from './words.ts';
-import { isElsewhere } from './zone.ts';
 
 /** Only the first screen comes with the page; every other one when it is opened. */
 const SCREENS: Readonly<Record<Part, Component>> = {
@@ -51,6 +50,8 @@ const reading: readonly Part[] = ['check', 'claims', 'nominate', 'notices', 'obj
 const part = computed(() => PARTS.find((own) => own === place.value.part));
 const shown = computed(() => poll.value !== undefined && part.value !== undefined && opens(poll.value, part.value, now.value));
 
+/** Whether the user's clock is not on Beijing time. */
+const isElsewhere = new Date().getTimezoneOffset() !== -480;
 const content = ref<HTMLElement>();
 
 watch(place, async (_, before) => {

@@ -4,13 +4,13 @@ import { computed } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { useQuery } from '../../base/query.ts';
+import { loadSavedRequests } from '../../base/requests/tickets.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { listOpenPolls, path, type Community } from '../community.ts';
 import { isRunning, toNamedList, type NamedList } from '../lists/list.ts';
 import { findHome } from '../me/home.ts';
 import type { CardRow } from '../me/thing.ts';
 import ThingRow from '../me/ThingRow.vue';
-import { loadLocalRequests } from '../ways/running.ts';
 import { toRequestRows } from '../ways/thing.ts';
 import { toConsultationRow } from './list-things.ts';
 import { toPollRows } from './states.ts';
@@ -20,7 +20,12 @@ const { community, isFirstScreen } = defineProps<{ community: Community; isFirst
 const listsQuery = useQuery(async () => (await fetchJson(path('lists'), { fresh: true })).items.map(toNamedList));
 // If this request fails, the rows are shown without the owner's responses.
 const homeQuery = useQuery(findHome);
-const requestsQuery = useQuery(() => loadLocalRequests(community));
+/** The requests that this phone has made in the running polls, oldest first. */
+const requestsQuery = useQuery(async () => {
+  const polls = community.polls.filter(({ state }) => state === 'announced' || state === 'open');
+  const saved = (await Promise.all(polls.map(({ id }) => loadSavedRequests(id)))).flat();
+  return saved.map(({ request }) => request).reverse();
+});
 
 function listRows(isWanted: (list: NamedList) => boolean): CardRow[] {
   const ownLists = new Map(homeQuery.value?.lists.map((own) => [own.id, own]));

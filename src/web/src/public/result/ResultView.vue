@@ -10,7 +10,7 @@ import { area, people } from '../../base/figures.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { t } from '../../i18n/index.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { certificateSays } from './certificate.ts';
 import ChoiceResult from './ChoiceResult.vue';
 import CommitteeResult from './CommitteeResult.vue';
@@ -27,7 +27,6 @@ import { sortRemarks } from './remarks.ts';
 import './result.css';
 import { TEXTS } from './ruling-words.ts';
 import RulingDetails from './RulingDetails.vue';
-import SecondTallyCard from './SecondTallyCard.vue';
 import SentenceList from './SentenceList.vue';
 import type { Decided, Result, ResultPoll } from './shape.ts';
 import VerdictCard from './VerdictCard.vue';
@@ -72,6 +71,7 @@ const signed = useQuery(() =>
     return false;
   }),
 );
+const SECOND_TALLY = bilingual('另行统计（不是表决结果）', 'Second tally, not the result');
 const CHANNELS = ['electronic', 'paper', 'assisted'] as const;
 // Certified votes are always shown, even if the poll should not have accepted their method.
 const channels = computed(() => {
@@ -131,7 +131,14 @@ const channels = computed(() => {
     <DisclosureNote :remarks="remarks" />
     <p v-if="result.id_methods?.length" class="soft small">{{ t(describeOnlineBallots(result.id_methods)) }}</p>
     <slot name="registrations" />
-    <SecondTallyCard v-if="result.second_tally" :tally="result.second_tally" />
+    <!-- The tally that adds silent owners to the majority has no tags or bars, as it decides nothing. -->
+    <section v-if="result.second_tally" class="card">
+      <h2>{{ t(SECOND_TALLY) }}</h2>
+      <p>{{ t(result.second_tally.explanation) }}</p>
+      <ul v-if="result.second_tally.lines.length > 0" class="sentences">
+        <li v-for="(line, index) in result.second_tally.lines" :key="index">{{ t(line) }}</li>
+      </ul>
+    </section>
     <section v-if="result.rulings.length > 0" class="card rulings">
       <h2>{{ t(TEXTS.rulings) }}</h2>
       <RulingDetails
