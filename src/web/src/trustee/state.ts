@@ -11,6 +11,7 @@ import { fileOf, isKeyMade, type Board } from './board.ts';
 import type { Key, Progress } from './key.ts';
 import { Link } from './link.ts';
 import { useRecord } from './record.ts';
+import type { STEPS } from './words.ts';
 
 /** The API client. The offline page has none, because it exchanges messages as files. */
 export const link = isSingleFile ? undefined : Link.take();
@@ -69,20 +70,7 @@ export const unsent = computed(() =>
 
 export const record = useRecord(() => state.receivedBoard?.poll ?? '');
 
-export type Step =
-  | 'start'
-  | 'promise'
-  | 'keep'
-  | 'open'
-  | 'rounds'
-  | 'compare'
-  | 'ready'
-  | 'check'
-  | 'sign'
-  | 'signed'
-  | 'decrypt'
-  | 'done'
-  | 'cancelled';
+export type Step = keyof typeof STEPS;
 
 export const isCounting = computed(
   () => ['signing', 'decrypting'].includes(state.receivedBoard?.stage ?? '') || record.state.step !== 'start',
