@@ -16,7 +16,11 @@ const sizeOf = ({ slips }: Pile): Bilingual => bilingual(`${slips.length} 张`, 
     <li v-for="(pile, at) in piles" :key="at">
       <span><strong :lang="langOf(pile.name)">{{ t(pile.name) }}</strong> · {{ t(sizeOf(pile)) }}</span>
       <IconButton
-        :aria-label="`${t(TEXTS.print)} ${t(pile.name)}`" :icon="Printer" :label="TEXTS.print" @click="$emit('print', pile)" />
+        :aria-label="`${t(TEXTS.print)} ${t(pile.name)}`"
+        :icon="Printer"
+        :label="TEXTS.print"
+        @click="$emit('print', pile)"
+      />
     </li>
   </ul>
 </template>

@@ -85,8 +85,10 @@ async function waitUntilIdle(): Promise<Progress> {
 }
 
 /** Runs a shortcut once the demo is idle. `findAddress` returns the URL to open, or `undefined` to stay on the page. */
-const lead = (waiting: Bilingual, findAddress: (progress: Progress) => Promise<string | undefined> | string): Promise<void> =>
-  act(waiting, async () => findAddress(await waitUntilIdle()));
+const lead = (
+  waiting: Bilingual,
+  findAddress: (progress: Progress) => Promise<string | undefined> | string,
+): Promise<void> => act(waiting, async () => findAddress(await waitUntilIdle()));
 
 /** Runs a demo job and returns whether it succeeded. */
 async function runJob(job: 'close' | 'count' | 'restart'): Promise<boolean> {

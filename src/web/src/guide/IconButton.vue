@@ -8,5 +8,7 @@ defineProps<{ icon: IconNode; label: Bilingual }>();
 </script>
 
 <template>
-  <button type="button" class="button"><AppIcon :icon="icon" />{{ t(label) }}</button>
+  <button type="button" class="button">
+    <AppIcon :icon="icon" />{{ t(label) }}
+  </button>
 </template>

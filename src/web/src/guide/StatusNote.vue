@@ -10,5 +10,7 @@ const ICONS = { good: CircleCheck, warn: TriangleAlert, bad: CircleX };
 </script>
 
 <template>
-  <p class="note" :class="tone"><AppIcon :icon="ICONS[tone]" />{{ t(text) }}</p>
+  <p class="note" :class="tone">
+    <AppIcon :icon="ICONS[tone]" />{{ t(text) }}
+  </p>
 </template>

@@ -74,7 +74,13 @@ const linkTo = (screen: string): string =>
     <h2 :id="titleId">{{ t(TEXTS.title) }}</h2>
     <p v-if="typed" id="check-typed" class="small typed">{{ t(TEXTS[typed]) }}</p>
     <slot />
-    <GoRow v-for="{ screen, icon, name, hint } in links" :key="screen" :icon="icon" :label="name" :href="linkTo(screen)">
+    <GoRow
+      v-for="{ screen, icon, name, hint } in links"
+      :key="screen"
+      :icon="icon"
+      :label="name"
+      :href="linkTo(screen)"
+    >
       <span v-if="hint" class="soft small">{{ t(hint) }}</span>
     </GoRow>
   </section>

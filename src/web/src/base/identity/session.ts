@@ -111,42 +111,44 @@ function createSession(community: string) {
     fetchJson(`${route}/leave`, { body, withCookies: true, headers: { 'Yepiao-Secret': pass } });
 
   /** Runs a request with the owner's token. An expired token is renewed from the cookie if possible. */
-  async function withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
-      const attempt = async (): Promise<T> =>
-        request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
+  async function withPass<T>(
+    request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>,
+  ): Promise<T> {
+    const attempt = async (): Promise<T> =>
+      request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
 
-      try {
-        return await attempt();
-      } catch (reason) {
-        if (!(reason instanceof Refused && reason.code === 'owner_pass_ended')) throw reason;
-        await renew();
-        if (!owner.value) throw reason;
-        return attempt();
-}
-}
+    try {
+      return await attempt();
+    } catch (reason) {
+      if (!(reason instanceof Refused && reason.code === 'owner_pass_ended')) throw reason;
+      await renew();
+      if (!owner.value) throw reason;
+      return attempt();
+    }
+  }
 
-async function signIn(proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void> {
-      const body = { ...proof, remember: shouldRemember };
-      const signedIn = toOwner(await fetchJson(`${route}/pass`, { body, withCookies: true, headers: key(body) }), true);
+  async function signIn(proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void> {
+    const body = { ...proof, remember: shouldRemember };
+    const signedIn = toOwner(await fetchJson(`${route}/pass`, { body, withCookies: true, headers: key(body) }), true);
 
-      // The form has shown why the earlier sign-in ended, and need not show it again.
-      if (!shouldRemember && ended.value.some(({ id }) => id === signedIn.id))
-        await leave({ id: signedIn.id }).catch(() => undefined);
-      if (shouldRemember || ended.value.length > 0) await resume();
+    // The form has shown why the earlier sign-in ended, and need not show it again.
+    if (!shouldRemember && ended.value.some(({ id }) => id === signedIn.id))
+      await leave({ id: signedIn.id }).catch(() => undefined);
+    if (shouldRemember || ended.value.length > 0) await resume();
 
-      keepFresh(signedIn);
-}
+    keepFresh(signedIn);
+  }
 
-/** Makes this browser forget the owner. `everywhere` ends all their sign-ins, and needs `owner.isFresh`. */
-async function signOut(everywhere = false): Promise<void> {
-      if (!owner.value) return;
-      await leave({ id: owner.value.id, everywhere }, owner.value.pass);
-      await resume();
-      choose();
-}
+  /** Makes this browser forget the owner. `everywhere` ends all their sign-ins, and needs `owner.isFresh`. */
+  async function signOut(everywhere = false): Promise<void> {
+    if (!owner.value) return;
+    await leave({ id: owner.value.id, everywhere }, owner.value.pass);
+    await resume();
+    choose();
+  }
 
-const state = { owner, remembered: rememberedOwners, ended, isLoading };
-return reactive({ ...state, findOwner, choose, keepFresh, renew, withPass, signIn, signOut });
+  const state = { owner, remembered: rememberedOwners, ended, isLoading };
+  return reactive({ ...state, findOwner, choose, keepFresh, renew, withPass, signIn, signOut });
 }
 
 const sessions = new Map<string, Session>();

@@ -39,7 +39,12 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     <FocusedHeading>{{ t(TEXTS.findHeading) }}</FocusedHeading>
     <p v-if="pass.claims.length === 0" class="panel">{{ t(TEXTS.findNone) }}</p>
     <div v-else class="card lines">
-      <GoRow v-for="claim in pass.claims" :key="claim.number" :label="toCardRow(claim).title" @click="emit('found', { number: claim.number, secret: pass.secret }, true)">
+      <GoRow
+        v-for="claim in pass.claims"
+        :key="claim.number"
+        :label="toCardRow(claim).title"
+        @click="emit('found', { number: claim.number, secret: pass.secret }, true)"
+      >
         <span class="soft small">{{ t(CLAIM_STATES[claim.state]) }}</span>
       </GoRow>
     </div>

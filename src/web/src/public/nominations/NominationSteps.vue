@@ -78,7 +78,14 @@ const basics = computed<string>(() => {
 
 <template>
   <StepForm :steps="steps" :title="TEXTS.title" :is-busy="photos.isBusy" :leave="leave" v-bind="frame">
-    <SenderFields v-if="sender && steps.current === 'sender'" :model-value="sender" :community="community" :wrong="steps.wrong" :name-remark="TEXTS.nameRemark" :phone-remark="TEXTS.phoneRemark" />
+    <SenderFields
+      v-if="sender && steps.current === 'sender'"
+      :model-value="sender"
+      :community="community"
+      :wrong="steps.wrong"
+      :name-remark="TEXTS.nameRemark"
+      :phone-remark="TEXTS.phoneRemark"
+    />
     <StatementsStep v-else-if="steps.current === 'statements'" v-model="answers" :wrong="steps.wrong" />
     <BasicsStep v-else-if="steps.current === 'basics'" v-model="answers" :wrong="steps.wrong" />
     <ProfileStep v-else-if="steps.current === 'profile'" v-model="answers" :wrong="steps.wrong" />

@@ -1,6 +1,16 @@
 <script setup lang="ts">
 /** Links to the sections of a poll's public page. */
-import { CalendarDays, ChartNoAxesColumn, ClipboardList, Download, House, Image, ListChecks, Mail, Megaphone } from 'lucide';
+import {
+  CalendarDays,
+  ChartNoAxesColumn,
+  ClipboardList,
+  Download,
+  House,
+  Image,
+  ListChecks,
+  Mail,
+  Megaphone,
+} from 'lucide';
 import {
   MessageSquareText,
   ScrollText,
@@ -57,7 +67,14 @@ const describeLink = (part: Part): { name: Bilingual; amount: Bilingual | undefi
 </script>
 
 <template>
-  <GoRow v-for="{ part, name, amount } in parts.map((part) => ({ part, ...describeLink(part) }))" :key="part" :icon="ICONS[part]" :label="name" :href="linkTo(part)" :aria-current="part === place.part ? 'page' : undefined">
+  <GoRow
+    v-for="{ part, name, amount } in parts.map((part) => ({ part, ...describeLink(part) }))"
+    :key="part"
+    :icon="ICONS[part]"
+    :label="name"
+    :href="linkTo(part)"
+    :aria-current="part === place.part ? 'page' : undefined"
+  >
     <span v-if="amount" class="soft small keep">{{ t(amount) }}</span>
   </GoRow>
 </template>

@@ -27,7 +27,12 @@ useHead(() => ({ title: TEXTS.title }));
     <FocusedHeading :key="String(isFull)">{{ t(isFull ? FULL : WHO) }}</FocusedHeading>
     <p v-if="isFull">{{ t(MAKE_ROOM) }}</p>
     <div class="card lines register-held">
-      <HeldRow v-for="held in registry.held" :key="held.number" :registration="held" @click="$emit('choose', held.number)" />
+      <HeldRow
+        v-for="held in registry.held"
+        :key="held.number"
+        :registration="held"
+        @click="$emit('choose', held.number)"
+      />
       <GoRow v-if="!isFull" :icon="UserPlus" :label="TEXTS.another" @click="$emit('start')" />
     </div>
   </div>

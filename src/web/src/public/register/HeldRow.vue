@@ -12,12 +12,12 @@ defineProps<{ registration: Registration }>();
 
 <template>
   <GoRow>
-  <span class="grow">
-    <b lang="zh-CN">{{ registration.name }}</b>
-    <span class="soft below">{{ t(room(toAddress(registration.claim.unit))) }}</span>
-  </span>
-  <span class="tag" :class="STAGES[registration.enrolment.stage].tone">
-    {{ t(STAGES[registration.enrolment.stage].name) }}
-  </span>
+    <span class="grow">
+      <b lang="zh-CN">{{ registration.name }}</b>
+      <span class="soft below">{{ t(room(toAddress(registration.claim.unit))) }}</span>
+    </span>
+    <span class="tag" :class="STAGES[registration.enrolment.stage].tone">
+      {{ t(STAGES[registration.enrolment.stage].name) }}
+    </span>
   </GoRow>
 </template>

@@ -52,7 +52,9 @@ const agenda = computed(() => result.certified.items.map((item, index) => ({ ite
 const items = computed(() => agenda.value.filter((_, index) => !result.annulled.includes(index)));
 const annulled = computed(() => agenda.value.filter((_, index) => result.annulled.includes(index)));
 const listItems = <Type extends Decided['type']>(type: Type) =>
-  items.value.filter((entry): entry is { item: Extract<Decided, { type: Type }>; number: number } => entry.item.type === type);
+  items.value.filter(
+    (entry): entry is { item: Extract<Decided, { type: Type }>; number: number } => entry.item.type === type,
+  );
 const matters = computed(() => listItems('matter'));
 
 /** The tie-breaking draw, provided that repeating it on this device gives the same result. */

@@ -4,7 +4,8 @@ import type { Committee } from './shape.ts';
 
 /** The standings of candidates who have both majorities. */
 const WITH_MAJORITY = ['elected', 'unseated', 'drawn', 'alternate', 'tied', 'tiedAlternate', 'outranked'] as const;
-export type Standing = (typeof WITH_MAJORITY)[number] | 'struck' | 'notElected' | 'fewPeople' | 'littleArea' | 'fewOfBoth';
+export type Standing =
+  (typeof WITH_MAJORITY)[number] | 'struck' | 'notElected' | 'fewPeople' | 'littleArea' | 'fewOfBoth';
 
 export interface Ranked {
   /** The zero-based index in the published candidate list. */

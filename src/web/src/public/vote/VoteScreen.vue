@@ -66,7 +66,13 @@ const registrations = useTemplateRef<InstanceType<typeof OwnRegistrations>>('own
   </section>
   <section class="card lines" aria-labelledby="without">
     <div class="card-head"><h2 id="without">{{ t(poll.paper_only ? TEXTS.noBallot : TEXTS.without) }}</h2></div>
-    <GoRow v-for="{ screen, icon, name } in ALTERNATIVES" :key="screen" :icon="icon" :label="name" :href="`/e/${poll.community}#/${screen}/${poll.id}`" />
+    <GoRow
+      v-for="{ screen, icon, name } in ALTERNATIVES"
+      :key="screen"
+      :icon="icon"
+      :label="name"
+      :href="`/e/${poll.community}#/${screen}/${poll.id}`"
+    />
     <GoRow v-if="sendsNotices() && !poll.paper_only" :icon="MessageSquareText" :label="TEXTS.bySms" href="/r" />
   </section>
   <HelperPart :poll="poll" />
