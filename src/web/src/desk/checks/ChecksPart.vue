@@ -6,21 +6,22 @@ import { useForm } from '../../base/form.ts';
 import { describeCheckState } from '../../base/identity/check/state.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { useQuery, type RowOf, type Schema } from '../../base/query.ts';
+import { useQuery, type RowOf } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { addressOf } from '../roll/flats.ts';
+import { useCommunity } from '../parts/place.ts';
+import { addressOf, type Address } from '../roll/flats.ts';
 import { tell } from '../told.ts';
 import { METHODS, TEXTS } from './words.ts';
 
-const { community, flats } = defineProps<{
-  community: string;
+const { flats } = defineProps<{
   /** This flat, and then its owners' others, since a check names only one of them. */
-  flats: readonly Pick<Schema<'Address'>, 'building' | 'stair' | 'room'>[];
-  mayRevoke: boolean;
+  flats: readonly Address[];
 }>();
+
+const { community, hasRole } = useCommunity();
 
 const ROUTE = '/api/v1/communities/{community}/identity-checks';
 type Row = RowOf<typeof ROUTE>;
@@ -70,7 +71,7 @@ const revoke = ({ check }: Row): Promise<void> =>
             <p>{{ row.check.witness }} · {{ t(METHODS[row.check.method]) }} · {{ t(moment(row.check.checked_at)) }}</p>
           </div>
           <button
-            v-if="mayRevoke && row.check.state === 'valid'"
+            v-if="hasRole('chair', 'supervisor') && row.check.state === 'valid'"
             type="button"
             class="small-button"
             @click="choose(row)"

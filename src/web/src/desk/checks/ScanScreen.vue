@@ -10,6 +10,6 @@ defineProps<{ community: string }>();
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.checkOwner) }}</h1>
-  <RollTabs :community="community" />
+  <RollTabs />
   <OwnerScanner :community="community" />
 </template>

@@ -2,34 +2,43 @@
 /** All registrations (全部登记), to search and export. */
 import { computed } from 'vue';
 import { groupedSerial, room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
+import { TEXTS as CHECK_TEXTS } from '../checks/words.ts';
+import { saveSheet } from '../file.ts';
+import { linkTo } from '../link.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import ListTable from '../parts/ListTable.vue';
 import PageActions from '../parts/PageActions.vue';
-import { isInGroup, usePlace } from '../work.ts';
+import { useCommunity } from '../parts/place.ts';
 import { claimsPage, flatOf, linkToClaim } from './claims.ts';
-import RecordTabs from './RecordTabs.vue';
-import { STATES, TEXTS } from './words.ts';
+import { QUEUE_TEXTS, STATES, TEXTS } from './words.ts';
 
-defineProps<{ community: string }>();
-const context = usePlace();
+const { community } = defineProps<{ community: string }>();
+const { isEditor, pollOnDisplay } = useCommunity();
 
 /** Opens the correction form, because the registration form would enrol this computer as the owner's phone. */
-const formLink = computed(() => {
-  const poll = context.community.value?.polls.find(({ state }) =>
-    ['roll_published', 'nominating', 'candidates_published'].includes(state),
-  );
-  return poll && isInGroup(context.community.value) ? `/p/${poll.poll}#/claims/correct` : undefined;
-});
+const formLink = computed(() => pollOnDisplay.value && `/p/${pollOnDisplay.value.poll}#/claims/correct`);
+
+const { sending, problem, send } = useForm();
+const saveChecks = (): Promise<void> =>
+  send(() => saveSheet(`/api/v1/communities/${community}/identity-checks`, t(CHECK_TEXTS.list)));
 </script>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.list) }}</h1>
-  <PageActions v-if="formLink">
+  <PageActions v-if="formLink && isEditor">
     <a class="button" :href="formLink" target="_blank" rel="noopener">{{ t(TEXTS.enterForOwner) }}</a>
   </PageActions>
-  <RecordTabs :community="community" />
+  <p class="back">
+    <RouterLink :to="linkTo('claims', community)">← {{ t(QUEUE_TEXTS.heading) }}</RouterLink>
+    <button type="button" class="small-button" :disabled="sending" @click="saveChecks">
+      {{ t(CHECK_TEXTS.export) }}
+    </button>
+  </p>
+  <FormProblem :problem="problem" />
   <ListFrame
     v-slot="{ rows }"
     :page="(query) => claimsPage(community, query)"

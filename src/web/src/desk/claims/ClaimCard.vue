@@ -8,6 +8,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { versioned } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import ClaimFacts from './ClaimFacts.vue';
 import ClaimPaper from './ClaimPaper.vue';
 import ClaimRecord from './ClaimRecord.vue';
@@ -19,12 +20,10 @@ import type { Outcome } from './queue.ts';
 import { useShown } from './shown.ts';
 import { PHOTO_TEXTS, TEXTS } from './words.ts';
 
-const { community, claim, isQueued, mayChangeRoll } = defineProps<{
-  community: string;
+const { claim, isQueued } = defineProps<{
   claim: Claim;
   /** Whether the page's copy of the queue has it waiting for review. */
   isQueued: boolean;
-  mayChangeRoll: boolean;
 }>();
 const emit = defineEmits<{
   decided: [outcome: Outcome];
@@ -33,6 +32,8 @@ const emit = defineEmits<{
   /** It stays open, but its place in the queue may be another. */
   changed: [];
 }>();
+
+const { community, isEditor: mayChangeRoll } = useCommunity();
 
 const claimQuery = useQuery(() =>
   versioned.POST('/api/v1/communities/{community}/claims/{claim}/look', {
@@ -72,7 +73,7 @@ const question = computed<Bilingual>(() => {
 
 const showsRecord = computed<boolean>(() => {
   if (work.value === 'live') return details.value?.claim.state !== 'open';
-  return work.value === 'roll' ? !mayChangeRoll && !details.value?.enrolment : work.value === 'record';
+  return work.value === 'roll' ? !mayChangeRoll.value && !details.value?.enrolment : work.value === 'record';
 });
 const isRejected = computed<boolean>(() => details.value?.claim.state === 'rejected');
 
@@ -149,11 +150,9 @@ watch(details, fillNarrowScreen, { once: true, flush: 'post' });
         </div>
         <DecisionForm
           v-else-if="work === 'roll' && (mayChangeRoll || looked.value.enrolment)"
-          :community="community"
           :details="looked.value"
           :version="looked.version"
           :is-seen="isSeen"
-          :may-change-roll="mayChangeRoll"
           @decided="$emit('decided', $event)"
           @stale="reloadAfterConflict"
         />
@@ -170,10 +169,8 @@ watch(details, fillNarrowScreen, { once: true, flush: 'post' });
         <!-- An approval that still needs a live check can be undone too. -->
         <ClaimRecord
           v-if="showsRecord"
-          :community="community"
           :details="looked.value"
           :version="looked.version"
-          :may-change-roll="mayChangeRoll"
           @changed="reloadAfterChange"
         />
       </div>

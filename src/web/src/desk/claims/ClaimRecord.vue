@@ -6,19 +6,20 @@ import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { METHODS } from '../checks/words.ts';
 import SecondReview from '../owner-changes/SecondReview.vue';
+import { useCommunity } from '../parts/place.ts';
 import type { Details } from './claims.ts';
 import { listRejections } from './decisions.ts';
 import UndoDialog from './UndoDialog.vue';
 import { DECISION_TEXTS, STATES, TEXTS } from './words.ts';
 
-const { details, mayChangeRoll } = defineProps<{
-  community: string;
+const { details } = defineProps<{
   details: Details;
   /** The claim's version, for `If-Match`. */
   version: string;
-  mayChangeRoll: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
+
+const { community, isEditor: mayChangeRoll } = useCommunity();
 
 const reason = computed(() => listRejections(details).find(({ value }) => value === details.claim.reason)?.name);
 /** A rejected registration stays confirmed if it has changed the roll. */
@@ -26,7 +27,7 @@ const state = computed(() => (details.claim.reason ? 'rejected' : details.claim.
 const isWaiting = computed<boolean>(() => details.enrolment?.stage === 'needs_live_check');
 const canUndo = computed<boolean>(() => {
   const { enrolment, can_undo: hasChangedRoll } = details;
-  if (hasChangedRoll && mayChangeRoll) return true;
+  if (hasChangedRoll && mayChangeRoll.value) return true;
   // A photo cannot be approved again once the flat has a new owner.
   const isOutdated = enrolment?.stage === 'in_review' && state.value === 'confirmed' && !details.is_name_on_roll;
   return isOutdated || enrolment?.stage === 'enrolled' || (isWaiting.value && !enrolment?.live_barred);
@@ -63,10 +64,8 @@ function finishUndoing(): void {
 
     <SecondReview
       v-if="details.second_review"
-      :community="community"
       :subject="{ claim: details.claim.id }"
       :review="details.second_review"
-      :may-decide="mayChangeRoll"
       @reviewed="$emit('changed')"
     />
     <button v-if="canUndo" type="button" class="quiet" @click="isUndoing = true">{{ t(DECISION_TEXTS.undo) }}</button>

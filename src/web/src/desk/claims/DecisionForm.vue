@@ -14,9 +14,9 @@ import { useDraft } from '../draft.ts';
 import { useKeys } from '../keys.ts';
 import KeyHint from '../parts/KeyHint.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
+import { useCommunity } from '../parts/place.ts';
 import UnusualValues from '../parts/UnusualValues.vue';
 import { linkToFlat } from '../roll/flats.ts';
-import { usePlace } from '../work.ts';
 import { flatOf, sendDecision, type Details } from './claims.ts';
 import { CONFIRMATIONS, isRejection, REJECTIONS, type Decision } from './decisions.ts';
 import OwnerFields from './OwnerFields.vue';
@@ -24,16 +24,16 @@ import { confirmation, EMPTY_OWNER } from './owner.ts';
 import { findOutcomeOfApproval, type Outcome } from './queue.ts';
 import { DECISION_TEXTS } from './words.ts';
 
-const { community, details, version, isSeen, mayChangeRoll } = defineProps<{
-  community: string;
+const { details, version, isSeen } = defineProps<{
   details: Details;
   /** The claim's version, for `If-Match`. */
   version: string;
   /** Whether the reviewer has had a moment to see the photo and documents. */
   isSeen: boolean;
-  mayChangeRoll: boolean;
 }>();
 const emit = defineEmits<{ decided: [outcome: Outcome]; stale: [] }>();
+
+const { community, findPollIn, pollOnDisplay, isEditor: mayChangeRoll } = useCommunity();
 
 const DECISIONS = [...CONFIRMATIONS, ...REJECTIONS];
 
@@ -47,7 +47,7 @@ const isRejecting = computed(() => isRejection(fields.value));
 function isApplicable({ value }: Decision): boolean {
   if (value === 'nothing_to_change' && !details.on_roll) return false;
   if (isRejection(value)) return details.claim.state === 'open' && !details.enrolment?.photo_hidden;
-  if (!mayChangeRoll) return false;
+  if (!mayChangeRoll.value) return false;
   if (value === 'identifies') return details.is_owner_unknown;
   if (details.is_owner_unknown) return false;
   if (value === 'new_unit') return !details.on_roll;
@@ -114,24 +114,19 @@ const sendLabel = computed(() => {
   return isPhoneChange.value ? DECISION_TEXTS.sendPhoneChange : DECISION_TEXTS.sendConfirm;
 });
 
-const context = usePlace();
 const consequences = computed(() => {
   if (isRejecting.value) return [details.enrolment ? DECISION_TEXTS.mayRetry : DECISION_TEXTS.final];
   if (fields.value === 'contact') return hasSms() ? [DECISION_TEXTS.phoneUse] : [];
 
-  const states = context.community.value?.polls.map(({ state }) => state) ?? [];
-  const isRollOnDisplay = states.some((state) =>
-    ['roll_published', 'nominating', 'candidates_published'].includes(state),
-  );
-  const isRollFrozen = states.some((state) => ['announced', 'open', 'closed', 'counted', 'published'].includes(state));
-  const canStillVote = fields.value !== 'new_unit' && states.some((state) => ['announced', 'open'].includes(state));
+  const isRollFrozen = findPollIn('announced', 'open', 'closed', 'counted', 'published');
+  const canStillVote = fields.value !== 'new_unit' && findPollIn('announced', 'open');
 
   const afterFreeze = canStillVote ? DECISION_TEXTS.secondReview : DECISION_TEXTS.frozen;
   const voidedResponseWarnings = fields.value === 'replaces' ? [DECISION_TEXTS.answersLapse] : [];
   return [
     details.base ? DECISION_TEXTS.newRoll : DECISION_TEXTS.firstRoll,
     ...voidedResponseWarnings,
-    ...(isRollOnDisplay ? [DECISION_TEXTS.shownAsCorrected] : []),
+    ...(pollOnDisplay.value ? [DECISION_TEXTS.shownAsCorrected] : []),
     ...(isRollFrozen ? [afterFreeze] : []),
   ];
 });

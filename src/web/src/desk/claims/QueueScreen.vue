@@ -13,7 +13,8 @@ import { api } from '../client.ts';
 import { useKeys } from '../keys.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { useCommunity } from '../parts/place.ts';
+import { loadWork } from '../work.ts';
 import ClaimCard from './ClaimCard.vue';
 import { findClaim, flatOf, linkToClaim, type Claim } from './claims.ts';
 import { applyOutcome, findEntry, findPart, listFollowing, type Entry, type Outcome, type Queue } from './queue.ts';
@@ -25,7 +26,7 @@ import './claims.css';
 const { community } = defineProps<{ community: string }>();
 const route = useRoute();
 const router = useRouter();
-const mayChangeRoll = isInGroup(usePlace().community.value);
+const { isEditor } = useCommunity();
 
 const queueQuery = useQuery(() =>
   api.GET('/api/v1/communities/{community}/claim-queue', { params: { path: { community } } }),
@@ -41,7 +42,7 @@ watch(
 
 /** Passes over the registrations that only a colleague can approve, unless there are no others. */
 const pickFirst = (entries: readonly Entry[]): Entry | undefined =>
-  entries.find((entry) => mayChangeRoll || (entry.way && entry.is_listed)) ?? entries[0];
+  entries.find((entry) => isEditor.value || (entry.way && entry.is_listed)) ?? entries[0];
 const findOldest = (queue: Queue): Entry | undefined =>
   pickFirst(queue.in_review.items) ?? pickFirst(queue.live_checks.items);
 
@@ -137,10 +138,8 @@ async function catchUp(outdated: Claim): Promise<void> {
       <ClaimCard
         v-else-if="claim"
         :key="claim.id"
-        :community="community"
         :claim="claim"
         :is-queued="part === 'in_review' && previous?.claim.id !== claim.id"
-        :may-change-roll="mayChangeRoll"
         @decided="advance(claim, $event)"
         @outdated="catchUp(claim)"
         @changed="reloadAfterChange(claim)"

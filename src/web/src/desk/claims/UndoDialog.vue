@@ -18,7 +18,6 @@ const { community, details, version } = defineProps<{
   version: string;
   revertsRoll: boolean;
 }>();
-defineEmits<{ close: []; done: [] }>();
 
 const reason = ref('');
 const answer = ref('');
@@ -39,8 +38,6 @@ async function undo(key: Form['key']): Promise<void> {
     :button="t(DECISION_TEXTS.undo)"
     :submit="undo"
     danger
-    @close="$emit('close')"
-    @done="$emit('done')"
   >
     <p class="panel warn">{{ t(revertsRoll ? DECISION_TEXTS.undoEffect : DECISION_TEXTS.undoApprovalEffect) }}</p>
     <ChoiceField

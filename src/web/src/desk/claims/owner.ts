@@ -1,27 +1,19 @@
 /** The details sent when a registration is approved: the new owner and, if it is missing from the roll, the flat. */
 import type { Schema } from '../../base/query.ts';
 
-export interface OwnerInput {
-  share: string;
-  certificate: string;
-  guardian: string;
-  /** The name of the owner to replace, or empty to replace all owners. */
-  insteadOf: string;
-  use: Schema<'UnitUse'>;
-  /** The area in m², as entered. */
-  area: string;
-  areaBasis: Schema<'AreaBasis'>;
-}
-
-export const EMPTY_OWNER: OwnerInput = {
+export const EMPTY_OWNER = {
   share: '',
   certificate: '',
   guardian: '',
+  /** The name of the owner to replace, or empty to replace all owners. */
   insteadOf: '',
-  use: 'residential',
+  use: 'residential' as Schema<'UnitUse'>,
+  /** The area in m², as entered. */
   area: '',
-  areaBasis: 'register',
+  areaBasis: 'register' as Schema<'AreaBasis'>,
 };
+
+export type OwnerInput = typeof EMPTY_OWNER;
 
 type Details = Pick<Schema<'Confirmation'>, 'id_number' | 'share' | 'certificate' | 'guardian' | 'instead_of' | 'unit'>;
 

@@ -1,18 +1,13 @@
 /** Keeps a held key or a double press from deciding a registration that the reviewer has not seen. */
-import { onBeforeUnmount, reactive, ref, watch, type Ref } from 'vue';
+import { onBeforeUnmount, reactive, ref, watch } from 'vue';
 
 /** The usual limit for a double click. */
 const SETTLE_MS = 500;
 
-export interface Shown {
-  /** Whether every picture has been on the screen for a moment. */
-  readonly isSeen: Readonly<Ref<boolean>>;
-  readonly markShown: (file: string) => void;
-}
-
 /** `listPictures` returns the ids of the pictures on which the decision rests, or undefined while it is loading. */
-export function useShown(listPictures: () => readonly string[] | undefined): Shown {
+export function useShown(listPictures: () => readonly string[] | undefined) {
   const shown = reactive(new Set<string>());
+  /** Whether every picture has been on the screen for a moment. */
   const isSeen = ref(false);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -27,5 +22,5 @@ export function useShown(listPictures: () => readonly string[] | undefined): Sho
   );
   onBeforeUnmount(() => clearTimeout(timer));
 
-  return { isSeen, markShown: (file) => void shown.add(file) };
+  return { isSeen, markShown: (file: string) => void shown.add(file) };
 }

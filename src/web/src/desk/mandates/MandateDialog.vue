@@ -11,13 +11,14 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { orNone, type Schema } from '../../base/query.ts';
+import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FormActions from '../parts/FormActions.vue';
 import TimeField from '../parts/TimeField.vue';
+import { findFlatCard } from '../roll/voters.ts';
 import { closeOf } from '../timeline/dates.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
@@ -47,9 +48,7 @@ const scanInput = useTemplateRef<HTMLInputElement>('files');
 
 const findVoter = (): Promise<void> =>
   send(async () => {
-    const flatDetails = await orNone(
-      api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } }),
-    );
+    const flatDetails = await findFlatCard(own.community, fields.room);
     voter.value = flatDetails?.polls.find(({ poll }) => poll === own.id)?.slip;
     if (!voter.value)
       throw new Refused('fields', t(TEXTS.noVoter), 422, 0, '', [{ pointer: '/unit', detail: t(TEXTS.noVoter) }]);
@@ -103,29 +102,20 @@ const record = (number: number): Promise<void> =>
     <form v-else @submit.prevent="record(voter.number)">
       <p lang="zh-CN"><strong>{{ t(room(voter.address)) }} {{ voter.name }}</strong></p>
       <template v-if="!recorded">
-        <template v-if="kind === 'help'">
-          <div class="fields-row">
-            <TextField v-model="fields.first" :label="`${t(TEXTS.witness)} 1`" :most="40" />
-            <TextField
-              v-model="fields.second"
-              :label="`${t(TEXTS.witness)} 2`"
-              :most="40"
-              :wrong="wrong['witnesses']"
-            />
-          </div>
-        </template>
-        <template v-else>
-          <div class="fields-row">
-            <TextField v-model="fields.agent" :label="t(TEXTS.agent)" :most="40" :wrong="wrong['agent']" />
-            <TextField
-              v-model="fields.idNumber"
-              :label="t(TEXTS.idNumber)"
-              :hint="t(TEXTS.idHint)"
-              :most="40"
-              :wrong="wrong['id_number']"
-            />
-          </div>
-        </template>
+        <div v-if="kind === 'help'" class="fields-row">
+          <TextField v-model="fields.first" :label="`${t(TEXTS.witness)} 1`" :most="40" />
+          <TextField v-model="fields.second" :label="`${t(TEXTS.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
+        </div>
+        <div v-else class="fields-row">
+          <TextField v-model="fields.agent" :label="t(TEXTS.agent)" :most="40" :wrong="wrong['agent']" />
+          <TextField
+            v-model="fields.idNumber"
+            :label="t(TEXTS.idNumber)"
+            :hint="t(TEXTS.idHint)"
+            :most="40"
+            :wrong="wrong['id_number']"
+          />
+        </div>
         <ChoiceField
           v-if="kind !== 'guardian'"
           v-model="fields.staff"

@@ -11,9 +11,9 @@ import type { ListQuery } from '../pages.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FolderPart from '../parts/FolderPart.vue';
 import ListFrame from '../parts/ListFrame.vue';
+import { useCommunity } from '../parts/place.ts';
 import SheetButton from '../parts/SheetButton.vue';
 import ReasonDialog from '../roll/ReasonDialog.vue';
-import { rolesIn, usePlace } from '../work.ts';
 import MandateDialog from './MandateDialog.vue';
 import { KINDS, STATES, TEXTS, type Kind } from './words.ts';
 
@@ -24,10 +24,8 @@ const loadPage = (query: ListQuery) =>
   api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } });
 /** The poll states in which blank forms are no longer needed. */
 const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
-const context = usePlace();
-const canRecord = computed(() =>
-  rolesIn(context.community.value).some((role) => role === 'teller' || role === 'canvasser'),
-);
+const { hasRole } = useCommunity();
+const canRecord = computed(() => hasRole('teller', 'canvasser'));
 
 const kindToRecord = ref<Kind>();
 const idToWithdraw = ref('');

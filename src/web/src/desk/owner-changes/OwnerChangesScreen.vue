@@ -1,21 +1,23 @@
 <script setup lang="ts">
 /** Changes of owner (业主变更): one person enters an heir or buyer after the announcement, and another approves. */
-import { computed, ref, shallowRef } from 'vue';
+import { ref, shallowRef } from 'vue';
 import { RouterLink } from 'vue-router';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { orNone, useQuery, type Schema } from '../../base/query.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { loadRollChanges } from '../news/load.ts';
 import NewsButton from '../news/NewsButton.vue';
+import { useCommunity } from '../parts/place.ts';
 import CorrectPart from '../roll/CorrectPart.vue';
 import { linkToFlat } from '../roll/flats.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { findFlatCard } from '../roll/voters.ts';
+import { loadWork } from '../work.ts';
 import SecondReview from './SecondReview.vue';
 import { TEXTS } from './words.ts';
 
@@ -23,10 +25,7 @@ type Change = Schema<'OwnerChange'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 
-const context = usePlace();
-const mayDecide = computed<boolean>(() =>
-  rolesIn(context.community.value).some((role) => ['chair', 'member'].includes(role)),
-);
+const { isEditor } = useCommunity();
 const waitingQuery = useQuery(() => {
   const params = { path: { community, poll } };
   return api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/look', { params });
@@ -51,8 +50,7 @@ const { sending, problem, send } = useForm();
 
 const findFlat = (): Promise<void> =>
   send(async () => {
-    const params = { path: { community }, query: { unit: enteredFlat.value } };
-    const card = await orNone(api.GET('/api/v1/communities/{community}/roll/card', { params }));
+    const card = await findFlatCard(community, enteredFlat.value);
     flat.value = card?.unit;
     isFlatMissing.value = !card;
   });
@@ -70,10 +68,8 @@ async function showEntry(): Promise<void> {
   <AskedPart v-slot="{ value: { changes } }" :asked="waitingQuery">
     <section v-for="change in listChanges(changes)" :key="change.id" class="card">
       <SecondReview
-        :community="community"
         :subject="{ poll, change: change.id }"
         :review="change.review"
-        :may-decide="mayDecide"
         @reviewed="showDecision(change, $event)"
       >
         {{ t(room(change.unit)) }} · {{ t(TEXTS.enteredBy(change.entered_by)) }}
@@ -91,7 +87,7 @@ async function showEntry(): Promise<void> {
       <NewsButton v-if="change.review.state === 'approved'" :write="() => loadRollChanges(poll)" :poll="poll" />
     </section>
   </AskedPart>
-  <section v-if="mayDecide" class="card">
+  <section v-if="isEditor" class="card">
     <h2>{{ t(TEXTS.enter) }}</h2>
     <p>{{ t(TEXTS.seeDocuments) }}</p>
     <form @submit.prevent="findFlat">
@@ -107,7 +103,7 @@ async function showEntry(): Promise<void> {
     </form>
     <template v-if="flat">
       <h3>{{ t(room(flat)) }} <span lang="zh-CN">{{ flat.names }}</span></h3>
-      <CorrectPart :key="flat.id" :community="community" :unit="flat.id" owners-only @done="showEntry" />
+      <CorrectPart :key="flat.id" :unit="flat.id" owners-only @done="showEntry" />
     </template>
   </section>
 </template>

@@ -6,19 +6,20 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { REMOVAL_TEXTS, TEXTS } from './words.ts';
 
 type Verdict = Schema<'SecondVerdict'>;
 
-const { community, subject, review } = defineProps<{
-  community: string;
+const { subject, review } = defineProps<{
   subject: { claim: string } | { poll: string; change: string };
   review: Schema<'SecondReview'>;
-  mayDecide: boolean;
 }>();
 const emit = defineEmits<{ reviewed: [state: 'approved' | 'declined'] }>();
+
+const { community, isEditor } = useCommunity();
 
 const { sending, problem, key, send } = useForm();
 const texts = computed<typeof TEXTS>(() => (review.removed?.length && !review.added?.length ? REMOVAL_TEXTS : TEXTS));
@@ -49,7 +50,7 @@ const decide = (verdict: Verdict): Promise<void> =>
   <p v-if="review.added?.length"><b>{{ t(labelled(texts.added, review.added.join('、'))) }}</b></p>
   <p v-if="review.removed?.length">{{ t(labelled(texts.removed, review.removed.join('、'))) }}</p>
   <p v-if="review.added?.some((name) => review.removed?.includes(name))">{{ t(texts.namesake) }}</p>
-  <template v-if="review.state === 'waiting' && mayDecide && !review.is_confirmed_by_caller">
+  <template v-if="review.state === 'waiting' && isEditor && !review.is_confirmed_by_caller">
     <p>{{ t(texts.how) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">

@@ -40,7 +40,7 @@ const loadPage = ({ cursor }: ListQuery) =>
 </script>
 
 <template>
-  <RollTabs :community="community" />
+  <RollTabs />
   <AskedPart v-slot="{ value: { current, older } }" :asked="versionsQuery">
     <h1>{{ t(TEXTS.heading) }} · {{ t(versionName(current.number)) }}</h1>
     <p>
@@ -57,7 +57,7 @@ const loadPage = ({ cursor }: ListQuery) =>
         </select>
       </p>
       <ListFrame v-slot="{ rows }" :key="since" :page="loadPage" :empty="TEXTS.same">
-        <ChangesTable :community="community" :changes="rows" current="after" />
+        <ChangesTable :changes="rows" current="after" />
       </ListFrame>
     </template>
   </AskedPart>

@@ -5,11 +5,10 @@ import { area, room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import ListTable from '../parts/ListTable.vue';
-import { linkToFlat } from './flats.ts';
+import FlatLink from './FlatLink.vue';
 import { CHANGED_FIELD_LABELS, TEXTS, USES } from './words.ts';
 
 const props = defineProps<{
-  community: string;
   changes: readonly Schema<'RollChange'>[];
   /** The side that is on the roll. A flat that is missing there has no page to link to. */
   current: 'before' | 'after';
@@ -29,9 +28,7 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
   <ListTable :headings="[TEXTS.room, TEXTS.what, labels.before, labels.after]">
     <tr v-for="change in changes" :key="change.building + change.stair + change.room">
       <td>
-        <RouterLink v-if="change[current]" :to="linkToFlat(community, change)">
-          {{ t(room(change)) }}
-        </RouterLink>
+        <FlatLink v-if="change[current]" :flat="change" />
         <template v-else>{{ t(room(change)) }}</template>
       </td>
       <td>

@@ -11,14 +11,13 @@ import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
+import { useCommunity } from '../parts/place.ts';
 import UnusualValues from '../parts/UnusualValues.vue';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
-import { usePlace } from '../work.ts';
 import { parseOwners } from './typed-owners.ts';
 
-const { community, unit } = defineProps<{
-  community: string;
+const { unit } = defineProps<{
   /** The unit's id. */
   unit: string;
   /** Shows the form unfolded, with only the fields for a change of owner. */
@@ -57,7 +56,10 @@ const TEXTS = {
   ),
 };
 
-const context = usePlace();
+const { community, findPollIn } = useCommunity();
+
+const ROUTE = '/api/v1/communities/{community}/roll/units/{unit}';
+
 const area = ref('');
 const owners = ref('');
 const reason = ref('');
@@ -92,10 +94,7 @@ async function findNames(positions: readonly number[]): Promise<string[]> {
   if (positions.length === 0) return [];
 
   const params = { path: { community, unit } };
-  const current = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
-    params,
-    body: { purpose: 'identity' },
-  });
+  const current = await api.POST(`${ROUTE}/look`, { params, body: { purpose: 'identity' } });
 
   return current.owners.filter((_, position) => positions.includes(position)).map(({ name }) => name);
 }
@@ -119,7 +118,7 @@ function correct(): Promise<void> | undefined {
   return send(async () => {
     const params = { path: { community, unit } };
     if (!isConfirmed && (leaveOut.value || people.length > 0)) {
-      const effects = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body });
+      const effects = await api.POST(`${ROUTE}/preview`, { params, body });
       const removed = await findNames(effects.removed_owners ?? []);
       const dropsPhone = people.some(({ id_number, phone }) => id_number && !phone) && effects.changed_phones > 0;
       if (effects.lapsing_lines > 0 || removed.length > 0 || effects.affected_members || dropsPhone) {
@@ -128,18 +127,13 @@ function correct(): Promise<void> | undefined {
       }
     }
 
-    await api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
-      params,
-      body,
-      headers: key({ unit, body }),
-    });
+    await api.POST(`${ROUTE}/correct`, { params, body, headers: key({ unit, body }) });
 
     area.value = '';
     owners.value = '';
     reason.value = '';
 
-    const isRollFrozen = context.community.value?.polls.some(({ state }) => ['announced', 'open'].includes(state));
-    tell(isRollFrozen && people.length > 0 ? TEXTS.savedForReview : TEXTS.saved);
+    tell(findPollIn('announced', 'open') && people.length > 0 ? TEXTS.savedForReview : TEXTS.saved);
     emit('done');
   });
 }

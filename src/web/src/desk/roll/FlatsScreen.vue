@@ -2,22 +2,22 @@
 /** Lists the flats on the current roll by building, with links to their details. */
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { area, building as nameBuilding, count, room } from '../../base/figures.ts';
+import { area, building as nameBuilding, count } from '../../base/figures.ts';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import ListTable from '../parts/ListTable.vue';
-import { isInGroup, usePlace } from '../work.ts';
-import { linkToFlat } from './flats.ts';
+import { useCommunity } from '../parts/place.ts';
+import FlatLink from './FlatLink.vue';
 import NoRoll from './NoRoll.vue';
 import RollTabs from './RollTabs.vue';
 import TotalsNote from './totals/TotalsNote.vue';
 import { TEXTS, USES } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { isEditor } = useCommunity();
 const route = useRoute();
 const router = useRouter();
 
@@ -40,8 +40,8 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-  <RollTabs :community="community" />
-  <TotalsNote v-if="isInGroup(context.community.value)" :community="community" />
+  <RollTabs />
+  <TotalsNote v-if="isEditor" :community="community" />
   <ListFrame
     :key="building"
     :page="loadPage"
@@ -69,13 +69,13 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
         :numbers="[TEXTS.area]"
       >
         <tr v-for="flat in rows" :key="flat.id">
-          <td><RouterLink :to="linkToFlat(community, flat)">{{ t(room(flat)) }}</RouterLink></td>
+          <td><FlatLink :flat="flat" /></td>
           <td lang="zh-CN">{{ flat.names }}</td>
           <td v-if="hasAreas(rows)" class="number">{{ t(area(flat.area_centi_m2 ?? 0)) }}</td>
           <td>{{ t(USES[flat.use]) }}</td>
         </tr>
       </ListTable>
     </template>
-    <template v-if="buildings.value?.items.length === 0" #none><NoRoll :community="community" /></template>
+    <template v-if="buildings.value?.items.length === 0" #none><NoRoll /></template>
   </ListFrame>
 </template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Shows two voters who share some owners, and records why they count separately. */
 import { computed, ref, shallowRef } from 'vue';
-import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
@@ -9,24 +8,25 @@ import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { loadWork } from '../work.ts';
-import { addressOf, linkToFlat } from './flats.ts';
+import FlatLink from './FlatLink.vue';
+import { addressOf } from './flats.ts';
 import type { Names } from './staff.ts';
 import { flatsOf } from './voters.ts';
 import { TEXTS, USUAL_REASONS, weight } from './words.ts';
 
-const { community, version, overlap, names, mayDecide } = defineProps<{
-  community: string;
+const { version, overlap, names } = defineProps<{
   version: string;
   overlap: Schema<'Overlap'>;
   names: Names | undefined;
-  /** Whether the user may record the reason. */
-  mayDecide: boolean;
 }>();
 
+const { community, isEditor: mayDecide } = useCommunity();
+
 const decision = shallowRef(overlap.decision ?? undefined);
-const isEditing = ref(mayDecide && !overlap.decision);
+const isEditing = ref(mayDecide.value && !overlap.decision);
 const reason = ref('');
 const { sending, problem, wrong, key, send } = useForm();
 const decidedBy = computed(() => names?.get(decision.value?.by ?? '') ?? '');
@@ -53,7 +53,7 @@ const record = (): Promise<void> =>
         <strong lang="zh-CN">{{ voter.name }}</strong> · {{ t(weight(flatsOf(voter))) }}
         <ul class="flats">
           <li v-for="unit in voter.units" :key="addressOf(unit)">
-            <RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink>
+            <FlatLink :flat="unit" />
           </li>
         </ul>
       </li>

@@ -5,8 +5,8 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import NextTaskLink from '../today/NextTaskLink.vue';
-import { isInGroup, usePlace } from '../work.ts';
 import NoRoll from './NoRoll.vue';
 import OverlapCard from './OverlapCard.vue';
 import RollTabs from './RollTabs.vue';
@@ -17,7 +17,7 @@ import { TEXTS } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const newest = useQuery(async () => ({ version: await newestVersion(community) }));
 const names = useQuery(() => staffNames(community));
-const mayDecide = isInGroup(usePlace().community.value);
+const { isEditor } = useCommunity();
 
 const loadPage = (version: string, cursor: string | undefined) =>
   api.GET('/api/v1/communities/{community}/roll/versions/{version}/overlaps', {
@@ -27,22 +27,20 @@ const loadPage = (version: string, cursor: string | undefined) =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-  <RollTabs :community="community" />
+  <RollTabs />
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
-    <NoRoll v-if="!version" :community="community" />
+    <NoRoll v-if="!version" />
     <MoreRows v-else :page="(cursor) => loadPage(version!.id, cursor)">
       <template #default="{ rows }">
         <p class="soft">{{ t(TEXTS.overlapsNote) }}</p>
         <OverlapCard
           v-for="overlap in rows"
           :key="overlap.pair"
-          :community="community"
           :version="version.id"
           :overlap="overlap"
           :names="names.value"
-          :may-decide="mayDecide"
         />
-        <NextTaskLink v-if="mayDecide" />
+        <NextTaskLink v-if="isEditor" />
       </template>
       <template #none><p class="empty">{{ t(TEXTS.noOverlap) }}</p></template>
     </MoreRows>

@@ -8,21 +8,21 @@ import { bilingual, t } from '../../i18n/index.ts';
 import { readMobile } from '../../public/objections/phone.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import { bracketed } from '../words.ts';
 import PhoneDialog from './PhoneDialog.vue';
 import { FLAT_TEXTS, PURPOSES } from './words.ts';
 
-const { community, unit, showsPhones, mayCorrect, revision } = defineProps<{
-  community: string;
+const { unit, revision } = defineProps<{
   /** The unit's id. */
   unit: string;
-  /** Whether the user may see phone numbers as well as names. */
-  showsPhones: boolean;
-  mayCorrect: boolean;
   /** Incremented after each correction to trigger a reload, because changing a phone number keeps the unit's id. */
   revision: number;
 }>();
 const emit = defineEmits<{ corrected: [] }>();
+
+const { community, hasRole, isEditor: mayCorrect } = useCommunity();
+const showsPhones = computed(() => hasRole('chair', 'member', 'supervisor'));
 
 const CHANGE_PHONE = bilingual('改手机号', 'Change the number');
 const CHANGE_PHONE_HINT = bilingual(
@@ -52,7 +52,7 @@ watch(
 
 const names = computed(() => details.value?.owners.map(({ name }) => name) ?? []);
 /** A correction finds owners by name, so it cannot tell namesakes apart. */
-const mayChangePhones = computed(() => mayCorrect && new Set(names.value).size === names.value.length);
+const mayChangePhones = computed(() => mayCorrect.value && new Set(names.value).size === names.value.length);
 const editedOwner = shallowRef<Schema<'UnitOwner'>>();
 
 function finishEditing(): void {

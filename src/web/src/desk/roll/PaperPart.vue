@@ -9,22 +9,21 @@ import { api } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { issuePapers, readBallots } from '../papers/issue.ts';
 import { ONE_SIDE } from '../papers/print-words.ts';
+import { useCommunity } from '../parts/place.ts';
 import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
-import { usePlace } from '../work.ts';
 import { FLAT_TEXTS, PAPERS } from './words.ts';
 
-const { community, poll, number, papers } = defineProps<{
-  community: string;
+const { poll, number, papers } = defineProps<{
   poll: string;
   number: number;
   papers: readonly Schema<'PaperListed'>[];
 }>();
 const emit = defineEmits<{ changed: [] }>();
-const context = usePlace();
+const { community, overview } = useCommunity();
 
 /** A flat's page lists all running polls, so this one need not be the poll in the top bar. */
-const isSigned = computed(() => context.community.value?.polls.find((one) => one.poll === poll)?.ballot === 'signed');
+const isSigned = computed(() => overview.value?.polls.find((one) => one.poll === poll)?.ballot === 'signed');
 
 function describeDelivery(serial: string): Bilingual {
   const envelope = isSigned.value ? bilingual('', '') : bilingual('连信封', ' with an envelope');

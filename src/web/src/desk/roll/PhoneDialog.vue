@@ -19,7 +19,6 @@ const { community, unit, names, name, mobiles } = defineProps<{
   /** The owner's current mobile numbers. */
   mobiles: readonly string[];
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
 
 const TEXTS = {
   heading: bilingual('改手机号', 'Change the phone number'),
@@ -60,7 +59,6 @@ async function save(key: Form['key']): Promise<void> {
     headers: key({ unit, body }),
   });
   tell(isRemoving.value ? TEXTS.removed : TEXTS.saved);
-  emit('done');
 }
 </script>
 
@@ -72,7 +70,6 @@ async function save(key: Form['key']): Promise<void> {
     :button="t(TEXTS.save)"
     :danger="isRemoving"
     :submit="save"
-    @close="$emit('close')"
   >
     <TextField
       v-if="!isRemoving"

@@ -18,19 +18,16 @@ const { heading, note, why, reasons, name, act } = defineProps<{
   /** Performs the action. `headers` holds the idempotency key, which makes retries safe. */
   act: (reason: T, headers: Readonly<Record<string, string>>) => Promise<void>;
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
 const chosenReason = ref('');
 
 async function submit(key: Form['key']): Promise<void> {
   const reason = reasons.find(({ value }) => value === chosenReason.value) ?? reasons[0];
-  if (!reason) return;
-  await act(reason.value, key(reason.value));
-  emit('done');
+  if (reason) await act(reason.value, key(reason.value));
 }
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="t(heading)" :button="t(name)" :submit="submit" @close="$emit('close')">
+  <FormDialog v-slot="{ wrong }" :heading="t(heading)" :button="t(name)" :submit="submit">
     <p class="panel warn">{{ t(note) }}</p>
     <ChoiceField
       v-if="why"

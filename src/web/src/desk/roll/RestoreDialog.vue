@@ -5,24 +5,25 @@ import { count } from '../../base/figures.ts';
 import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { useQuery } from '../../base/query.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import KeptPart from '../import/KeptPart.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
+import { useCommunity } from '../parts/place.ts';
 import { labelled } from '../words.ts';
 import ChangesTable from './ChangesTable.vue';
 import { versionName } from './words.ts';
 
-const { community, version, number, base } = defineProps<{
-  community: string;
-  version: string;
-  number: number;
+const { restored, base } = defineProps<{
+  restored: Schema<'RollVersion'>;
   /** The newest version. */
   base: string;
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
+
+const { community } = useCommunity();
+const path = { community, version: restored.id };
 
 /** A longer list starts collapsed, so that the button below it stays in view. */
 const MAX_EXPANDED = 10;
@@ -42,37 +43,33 @@ const describeUnlisted = (flats: number) =>
   bilingual(`还有 ${count(flats)} 户没有列出。`, `Flats not listed here: ${count(flats)}.`);
 
 const preview = useQuery(() =>
-  api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', {
-    params: { path: { community, version } },
-  }),
+  api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', { params: { path } }),
 );
 const reason = ref('');
 
 async function restore(key: Form['key']): Promise<void> {
   const body = { base, reason: reason.value };
   await api.POST('/api/v1/communities/{community}/roll/versions/{version}/restore', {
-    params: { path: { community, version } },
+    params: { path },
     body,
-    headers: key({ version, body }),
+    headers: key({ version: restored.id, body }),
   });
-  emit('done');
 }
 </script>
 
 <template>
   <FormDialog
     v-slot="{ wrong }"
-    :heading="t(labelled(TEXTS.restore, versionName(number)))"
+    :heading="t(labelled(TEXTS.restore, versionName(restored.number)))"
     :button="t(TEXTS.restore)"
     :submit="restore"
-    @close="$emit('close')"
   >
     <p>{{ t(TEXTS.means) }}</p>
     <AskedPart v-slot="{ value }" :asked="preview">
       <p v-if="value.changed_units === 0">{{ t(TEXTS.noChanges) }}</p>
       <details v-else class="panel" :open="value.changed_units <= MAX_EXPANDED">
         <summary>{{ t(describeChanges(value.changed_units)) }}</summary>
-        <ChangesTable :community="community" :changes="value.changes" current="before" />
+        <ChangesTable :changes="value.changes" current="before" />
         <p v-if="value.changed_units > value.changes.length">
           {{ t(describeUnlisted(value.changed_units - value.changes.length)) }}
         </p>

@@ -4,13 +4,12 @@ import { computed } from 'vue';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
+import { useCommunity } from '../parts/place.ts';
 import type { Role } from '../screen.ts';
-import { rolesIn, usePlace } from '../work.ts';
 import { TEXTS } from './words.ts';
 import './roll.css';
 
-const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { community, roles } = useCommunity();
 
 const TABS = [
   { path: '', name: TEXTS.flats, hiddenFrom: ['auditor'] },
@@ -22,10 +21,9 @@ const TABS = [
 ] as const;
 
 const tabs = computed(() => {
-  const roles = rolesIn(context.community.value);
   const available = TABS.filter(({ path }) => path !== '/check-owner' || hasPublicAddress());
   return available.filter(({ hiddenFrom }) =>
-    roles.some((role) => role !== 'operator' && !(hiddenFrom as readonly Role[]).includes(role)),
+    roles.value.some((role) => role !== 'operator' && !(hiddenFrom as readonly Role[]).includes(role)),
   );
 });
 </script>

@@ -32,6 +32,7 @@ const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll: poll.poll };
 type ReplacementReason = Schema<'WhyReplaced'>;
 type Headers = Readonly<Record<string, string>>;
+const ROUTE = '/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip';
 const voter = { ...path, number: slip.number };
 
 const ACTIONS = {
@@ -42,10 +43,7 @@ const ACTIONS = {
     reasons: LOSSES,
     name: FLAT_TEXTS.replaceDo,
     act: async (because: ReplacementReason, header: Headers): Promise<void> => {
-      await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', {
-        params: { path: voter, header },
-        body: { because },
-      });
+      await api.POST(ROUTE, { params: { path: voter, header }, body: { because } });
       sheet.value = undefined;
       if (!byAuthority) void print();
     },
@@ -58,9 +56,7 @@ const ACTIONS = {
     reasons: LOSSES,
     name: FLAT_TEXTS.send,
     act: async (_: ReplacementReason, header: Headers): Promise<void> => {
-      await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', {
-        params: { path: voter, header },
-      });
+      await api.POST(`${ROUTE}/send`, { params: { path: voter, header } });
       sheet.value = undefined;
       tell(FLAT_TEXTS.sendTold);
     },
@@ -72,10 +68,7 @@ const ACTIONS = {
     reasons: LOSSES,
     name: FLAT_TEXTS.void,
     act: async (because: ReplacementReason, header: Headers): Promise<void> => {
-      await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', {
-        params: { path: voter, header },
-        body: { because },
-      });
+      await api.POST(`${ROUTE}/void`, { params: { path: voter, header }, body: { because } });
       sheet.value = undefined;
       tell(FLAT_TEXTS.voidTold);
     },

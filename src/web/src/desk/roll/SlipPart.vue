@@ -4,22 +4,19 @@ import { room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
-import type { Role } from '../screen.ts';
+import { useCommunity } from '../parts/place.ts';
 import { addressOf } from './flats.ts';
 import PaperPart from './PaperPart.vue';
 import SlipActions from './SlipActions.vue';
 import SlipRecords from './SlipRecords.vue';
 import { FLAT_TEXTS, SLIPS } from './words.ts';
 
-const { roles } = defineProps<{
-  community: string;
-  poll: Schema<'VoterInPoll'>;
-  flat: Schema<'RollUnit'>;
-  roles: readonly Role[];
-}>();
+defineProps<{ poll: Schema<'VoterInPoll'>; flat: Schema<'RollUnit'> }>();
 defineEmits<{ changed: [] }>();
+
+const { community, roles, isChair } = useCommunity();
 /** Canvassers see only the slips of their buildings. */
-const seesAllBuildings = roles.some((role) => role !== 'canvasser' && role !== 'operator');
+const seesAllBuildings = roles.value.some((role) => role !== 'canvasser' && role !== 'operator');
 
 const TEXTS = {
   paper: bilingual('纸质选票', 'Paper ballot'),
@@ -46,7 +43,7 @@ const TEXTS = {
         </template>
       </p>
       <SlipActions
-        v-if="roles.includes('chair') && !poll.paper_only && poll.state !== 'closed'"
+        v-if="isChair && !poll.paper_only && poll.state !== 'closed'"
         :community="community"
         :poll="poll"
         :slip="poll.slip"
@@ -55,15 +52,12 @@ const TEXTS = {
       <p v-else-if="!poll.paper_only && poll.state !== 'closed'" class="soft">{{ t(FLAT_TEXTS.chairOnly) }}</p>
       <SlipRecords
         v-if="poll.slip.deliveries.length > 0"
-        :community="community"
         :poll="poll.poll"
         :deliveries="poll.slip.deliveries"
-        :is-chair="roles.includes('chair')"
         @changed="$emit('changed')"
       />
       <PaperPart
         v-if="poll.papers"
-        :community="community"
         :poll="poll.poll"
         :number="poll.slip.number"
         :papers="poll.papers"

@@ -4,6 +4,7 @@ import { ref } from 'vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
+import { useCommunity } from '../parts/place.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import ReasonDialog from './ReasonDialog.vue';
@@ -11,17 +12,14 @@ import { retractDelivery } from './slips.ts';
 import { staffNames } from './staff.ts';
 import { DELIVERY_METHOD_LABELS, FLAT_TEXTS, MISTAKES } from './words.ts';
 
-const { community, poll, deliveries, isChair } = defineProps<{
-  community: string;
-  poll: string;
-  deliveries: readonly Schema<'DeliveryListed'>[];
-  /** The chair may also correct other people's records. */
-  isChair: boolean;
-}>();
+const { poll, deliveries } = defineProps<{ poll: string; deliveries: readonly Schema<'DeliveryListed'>[] }>();
 const emit = defineEmits<{ changed: [] }>();
+
+const { community, isChair } = useCommunity();
 const names = useQuery(() => staffNames(community));
+/** The chair may also correct other people's records. */
 const mayCorrect = ({ handed_by, recorded_by }: Schema<'DeliveryListed'>): boolean =>
-  isChair || [handed_by, recorded_by].includes(session.me?.id ?? '');
+  isChair.value || [handed_by, recorded_by].includes(session.me?.id ?? '');
 
 const deliveryToCorrect = ref('');
 function finishCorrection(): void {

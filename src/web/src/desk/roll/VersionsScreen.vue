@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Lists the versions of the roll with their date, author, number of voters and total area. */
-import { computed, ref, shallowRef } from 'vue';
+import { ref, shallowRef } from 'vue';
 import { area, people } from '../../base/figures.ts';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
@@ -9,11 +9,12 @@ import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
-import { isInGroup, usePlace } from '../work.ts';
+import { useCommunity } from '../parts/place.ts';
 import NoRoll from './NoRoll.vue';
 import RestoreDialog from './RestoreDialog.vue';
 import RollTabs from './RollTabs.vue';
 import { staffNames } from './staff.ts';
+import { votingTotals } from './voters.ts';
 import { ORIGINS, TEXTS, versionName } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -28,8 +29,7 @@ async function loadPage({ cursor }: ListQuery) {
   return rows;
 }
 
-const context = usePlace();
-const mayRestore = computed(() => isInGroup(context.community.value));
+const { isEditor } = useCommunity();
 const versionToRestore = shallowRef<Schema<'RollVersion'>>();
 /** Incremented to reload the list. */
 const reloadCount = ref(0);
@@ -44,7 +44,7 @@ const RESTORE = bilingual('恢复这一版', 'Restore');
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-  <RollTabs :community="community" />
+  <RollTabs />
   <ListFrame :key="reloadCount" :page="loadPage">
     <template #default="{ rows }">
       <div class="scroll">
@@ -66,15 +66,15 @@ const RESTORE = bilingual('恢复这一版', 'Restore');
               <td>{{ t(ORIGINS[version.origin]) }}</td>
               <td lang="zh-CN">{{ names.value?.get(version.made_by) }}</td>
               <td>
-                {{ t(people((version.parking_counts ? version.with_parking : version.without_parking).people)) }} ·
-                {{ t(area((version.parking_counts ? version.with_parking : version.without_parking).area_centi_m2)) }}
+                {{ t(people(votingTotals(version).people)) }} ·
+                {{ t(area(votingTotals(version).area_centi_m2)) }}
               </td>
               <td>
                 <RouterLink v-if="version.number > 1" :to="linkTo(`roll/versions/${version.id}`, community)">
                   {{ t(TEXTS.changes) }}
                 </RouterLink>
                 <button
-                  v-if="mayRestore && version.id !== newestId"
+                  v-if="isEditor && version.id !== newestId"
                   type="button"
                   class="small-button"
                   @click="versionToRestore = version"
@@ -87,13 +87,11 @@ const RESTORE = bilingual('恢复这一版', 'Restore');
         </table>
       </div>
     </template>
-    <template #none><NoRoll :community="community" /></template>
+    <template #none><NoRoll /></template>
   </ListFrame>
   <RestoreDialog
     v-if="versionToRestore"
-    :community="community"
-    :version="versionToRestore.id"
-    :number="versionToRestore.number"
+    :restored="versionToRestore"
     :base="newestId"
     @close="versionToRestore = undefined"
     @done="finishRestore"

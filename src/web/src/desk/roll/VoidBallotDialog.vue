@@ -17,7 +17,6 @@ const { voter, replaceSlip } = defineProps<{
   byAuthority: boolean;
   replaceSlip: (header: Headers) => Promise<void>;
 }>();
-defineEmits<{ close: []; done: [] }>();
 
 const TEXTS = {
   effect: bilingual(
@@ -68,8 +67,6 @@ async function submit(key: Form['key']): Promise<void> {
     :button="t(TEXTS.submit)"
     :submit="submit"
     danger
-    @close="$emit('close')"
-    @done="$emit('done')"
   >
     <p v-if="isVoided && problem" class="panel bad">{{ t(TEXTS.halfDone) }}</p>
     <p v-else class="panel warn">{{ t(TEXTS.effect) }}</p>

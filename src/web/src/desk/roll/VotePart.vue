@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** Shows a flat's voting weight, combined with any other flats that have the same owners. */
-import { area, room } from '../../base/figures.ts';
+import { area } from '../../base/figures.ts';
 import { t } from '../../i18n/index.ts';
 import { bracketed } from '../words.ts';
-import { addressOf, linkToFlat } from './flats.ts';
+import FlatLink from './FlatLink.vue';
+import { addressOf } from './flats.ts';
 import { flatsOf, type Voter } from './voters.ts';
 import { FLAT_TEXTS, RULE, TEXTS, weight } from './words.ts';
 
-defineProps<{ community: string; voter: Voter | undefined }>();
+defineProps<{ voter: Voter | undefined }>();
 </script>
 
 <template>
@@ -23,7 +24,7 @@ defineProps<{ community: string; voter: Voter | undefined }>();
       <template v-if="voter.units.length > 1">
         <ul class="flats">
           <li v-for="unit in voter.units" :key="addressOf(unit)">
-            <RouterLink :to="linkToFlat(community, unit)">{{ t(room(unit)) }}</RouterLink>
+            <FlatLink :flat="unit" />
             {{ ' ' }}
             <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
           </li>

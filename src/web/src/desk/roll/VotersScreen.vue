@@ -8,39 +8,37 @@ import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import ListTable from '../parts/ListTable.vue';
-import { rolesIn, usePlace } from '../work.ts';
+import { useCommunity } from '../parts/place.ts';
 import { bracketed } from '../words.ts';
-import { linkToFlat } from './flats.ts';
+import FlatLink from './FlatLink.vue';
 import NoRoll from './NoRoll.vue';
 import RollTabs from './RollTabs.vue';
-import { flatsOf, newestVersion, type Version } from './voters.ts';
+import { flatsOf, newestVersion, votingTotals } from './voters.ts';
 import { RULE, TEXTS, versionName, weight } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const newest = useQuery(async () => ({ version: await newestVersion(community) }));
-const context = usePlace();
-const mayViewFlats = rolesIn(context.community.value).some((role) => role !== 'auditor' && role !== 'operator');
+const { roles } = useCommunity();
+const mayViewFlats = roles.value.some((role) => role !== 'auditor' && role !== 'operator');
 
 const path = (version: string): string => `/api/v1/communities/${community}/roll/versions/${version}/voters`;
 const loadPage = (version: string, query: ListQuery) =>
   api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
     params: { path: { community, version }, query: { limit: 100, ...query } },
   });
-const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
-  parking_counts ? with_parking : without_parking;
 </script>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-  <RollTabs :community="community" />
+  <RollTabs />
   <p class="soft">{{ t(RULE) }}</p>
   <AskedPart v-slot="{ value: { version } }" :asked="newest">
-    <NoRoll v-if="!version" :community="community" />
+    <NoRoll v-if="!version" />
     <template v-else>
       <p>
         {{ t(versionName(version.number)) }} · {{ t(TEXTS.total) }}
-        {{ t(people(totals(version).people)) }} ·
-        {{ t(area(totals(version).area_centi_m2)) }}
+        {{ t(people(votingTotals(version).people)) }} ·
+        {{ t(area(votingTotals(version).area_centi_m2)) }}
       </p>
       <ListFrame
         v-slot="{ rows }"
@@ -60,12 +58,8 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
             <td>
               <ul class="flats">
                 <li v-for="unit in voter.units" :key="unit.building + unit.stair + unit.room">
-                  <component
-                    :is="mayViewFlats ? 'RouterLink' : 'span'"
-                    :to="mayViewFlats ? linkToFlat(community, unit) : undefined"
-                  >
-                    {{ t(room(unit)) }}
-                  </component>
+                  <FlatLink v-if="mayViewFlats" :flat="unit" />
+                  <span v-else>{{ t(room(unit)) }}</span>
                   <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
                 </li>
               </ul>

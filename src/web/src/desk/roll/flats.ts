@@ -2,7 +2,7 @@
 import type { Schema } from '../../base/query.ts';
 import { linkTo } from '../link.ts';
 
-type Address = Pick<Schema<'Address'>, 'building' | 'stair' | 'room'>;
+export type Address = Pick<Schema<'Address'>, 'building' | 'stair' | 'room'>;
 
 /** Formats an address as `3-2-501` for links and queries. */
 export const addressOf = ({ building, stair, room }: Address): string =>

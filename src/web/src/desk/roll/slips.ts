@@ -1,6 +1,7 @@
 /** Prints an owner's slip and corrects its delivery records. */
 import type { Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
+import type { PollPath } from '../parts/place.ts';
 
 export type Slip = Schema<'SlipListed'>;
 
@@ -25,7 +26,7 @@ export async function printSlip(community: string, poll: string, number: number)
 
 /** Marks the record of a delivery as wrong. */
 export async function retractDelivery(
-  poll: { readonly community: string; readonly poll: string },
+  poll: PollPath,
   delivery: string,
   because: Schema<'WhyTakenBack'>,
   header: Readonly<Record<string, string>> = {},

@@ -8,11 +8,12 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { useCommunity } from '../parts/place.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
 import NextTaskLink from '../today/NextTaskLink.vue';
 import { ROLES } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork } from '../work.ts';
 import { listDuties } from './duties.ts';
 import InvitationPart from './InvitationPart.vue';
 import MemberCard from './MemberCard.vue';
@@ -24,12 +25,11 @@ import { SIDES, STATES, TEXTS } from './words.ts';
 import './team.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const context = usePlace();
+const { isChair } = useCommunity();
 const teamQuery = useQuery(() => readTeamFacts(community, poll));
 const { sending, problem, send } = useForm();
 
 const members = computed(() => teamQuery.value?.members ?? []);
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const mayChange = computed(() => {
   const { opening, poll: details } = teamQuery.value ?? {};
   if (!isChair.value || details?.state === 'cancelled') return false;

@@ -3,7 +3,7 @@ import type { Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
 import { readPreparation, usesServiceKey, type Preparation } from '../opening/steps.ts';
 import { readStaff, type Colleague } from '../people/staff.ts';
-import { newestVersion } from '../roll/voters.ts';
+import { newestVersion, votingTotals } from '../roll/voters.ts';
 
 export type Member = Schema<'TeamMember'>;
 export type Side = Member['side'];
@@ -32,8 +32,7 @@ export async function readTeamFacts(community: string, poll: string): Promise<Te
     readStaff(community),
     newestVersion(community),
   ]);
-  const totals = roll?.parking_counts ? roll.with_parking : roll?.without_parking;
-  return { ...preparation, members, staff, voterCount: totals?.people ?? 0 };
+  return { ...preparation, members, staff, voterCount: roll ? votingTotals(roll).people : 0 };
 }
 
 export function findKeyHolders(facts: TeamFacts): KeyHolders {

@@ -5,18 +5,17 @@ import { room } from '../../../base/figures.ts';
 import ChoiceField from '../../../base/parts/ChoiceField.vue';
 import type { Schema } from '../../../base/query.ts';
 import { t } from '../../../i18n/index.ts';
+import { useCommunity } from '../../parts/place.ts';
 import { bracketed, listed } from '../../words.ts';
-import { addressOf, linkToFlat } from '../flats.ts';
+import FlatLink from '../FlatLink.vue';
+import { addressOf } from '../flats.ts';
 import { createChoice, type Choice, type Question } from './questions.ts';
 import { describeResult, nameGroup, TEXTS } from './words.ts';
 
-const { question, choice } = defineProps<{
-  community: string;
-  question: Question;
-  choice: Choice | undefined;
-  mayAnswer: boolean;
-}>();
+const { question, choice } = defineProps<{ question: Question; choice: Choice | undefined }>();
 const emit = defineEmits<{ choose: [Choice]; undo: [] }>();
+
+const { isEditor: mayAnswer } = useCommunity();
 
 const choices = computed(() => {
   const verdicts: Choice['verdict'][] = ['different'];
@@ -50,14 +49,7 @@ function setGroup(position: number, { target }: Event): void {
     <h2 lang="zh-CN">{{ question.name }}</h2>
     <ul class="lines">
       <li v-for="(owner, position) in question.owners" :key="position">
-        <RouterLink
-          v-for="unit in owner.units"
-          :key="addressOf(unit)"
-          :to="linkToFlat(community, unit)"
-          target="_blank"
-        >
-          {{ t(room(unit)) }}
-        </RouterLink>
+        <FlatLink v-for="unit in owner.units" :key="addressOf(unit)" :flat="unit" target="_blank" />
         <span v-if="owner.phone_group" class="tag warn">{{ describePhone(owner.phone_group) }}</span>
         <span v-if="owner.has_id_number" class="tag">{{ t(TEXTS.hasIdNumber) }}</span>
         <select

@@ -5,9 +5,10 @@ import { useForm } from '../../../base/form.ts';
 import AskedPart from '../../../base/parts/AskedPart.vue';
 import { orNone, useQuery } from '../../../base/query.ts';
 import { t, type Bilingual } from '../../../i18n/index.ts';
+import { useCommunity } from '../../parts/place.ts';
 import NextTaskLink from '../../today/NextTaskLink.vue';
 import { tell } from '../../told.ts';
-import { isInGroup, loadWork, usePlace } from '../../work.ts';
+import { loadWork } from '../../work.ts';
 import NoRoll from '../NoRoll.vue';
 import RollTabs from '../RollTabs.vue';
 import NamesakeCard from './NamesakeCard.vue';
@@ -28,14 +29,10 @@ const PAGE_SIZE = 20;
 const MIN_FOR_SHORTCUT = 10;
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
-const mayAnswer = computed(() => isInGroup(context.community.value));
-const hasFrozenPoll = computed(() =>
-  context.community.value?.polls.some(({ state }) => state === 'announced' || state === 'open'),
-);
+const { findPollIn, isEditor: mayAnswer } = useCommunity();
 
-const rollQuery = useQuery(async () => ({ roll: await orNone(loadQuestions(community)) }));
-const questions = computed(() => rollQuery.value?.roll?.items ?? []);
+const rollQuery = useQuery(() => orNone(loadQuestions(community)));
+const questions = computed(() => rollQuery.value?.items ?? []);
 const unanswered = computed(() => questions.value.filter((question) => !question.is_answered));
 const shownCount = ref(PAGE_SIZE);
 
@@ -74,7 +71,7 @@ const { sending, problem, send } = useForm();
 const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
   send(async () => {
     try {
-      await saveAnswers(community, rollQuery.value?.roll?.base ?? '', all);
+      await saveAnswers(community, rollQuery.value?.base ?? '', all);
     } finally {
       // Even after an error, a colleague or an earlier batch may have changed the roll.
       await reload();
@@ -86,14 +83,14 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-  <RollTabs :community="community" />
-  <AskedPart v-slot="{ value: { roll } }" :asked="rollQuery">
-    <NoRoll v-if="!roll" :community="community" />
+  <RollTabs />
+  <AskedPart v-slot="{ value: roll }" :asked="rollQuery">
+    <NoRoll v-if="!roll" />
     <p v-else-if="questions.length === 0" class="empty">{{ t(TEXTS.none) }}</p>
     <template v-else>
       <p v-if="unanswered.length > 0">{{ t(TEXTS.intro) }}</p>
       <p v-else class="panel good">{{ t(TEXTS.done) }} <NextTaskLink /></p>
-      <p v-if="hasFrozenPoll" class="panel warn">{{ t(TEXTS.frozen) }}</p>
+      <p v-if="findPollIn('announced', 'open')" class="panel warn">{{ t(TEXTS.frozen) }}</p>
       <p v-if="mayAnswer && likelyAnswers.length > 0">
         <button type="button" class="button main" :disabled="sending" @click="save(likelyAnswers, TEXTS.saved)">
           {{ t(acceptLikely(likelyAnswers.length)) }}
@@ -102,10 +99,8 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
       <NamesakeCard
         v-for="question in questions.slice(0, shownCount)"
         :key="question.id"
-        :community="community"
         :question="question"
         :choice="choices.get(question.id)"
-        :may-answer="mayAnswer"
         @choose="choices.set(question.id, $event)"
         @undo="save([{ question: question.id, verdict: 'undo', groups: [] }], TEXTS.undone)"
       />

@@ -5,20 +5,20 @@ import AskedPart from '../../../base/parts/AskedPart.vue';
 import { useQuery } from '../../../base/query.ts';
 import { t } from '../../../i18n/index.ts';
 import { linkTo } from '../../link.ts';
-import { isInGroup, rolesIn, usePlace } from '../../work.ts';
+import { useCommunity } from '../../parts/place.ts';
 import RollTabs from '../RollTabs.vue';
 import { loadCompleteness } from './totals.ts';
 import TotalsForm from './TotalsForm.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { isChair, isEditor } = useCommunity();
 const completeness = useQuery(() => loadCompleteness(community));
 </script>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
-  <RollTabs :community="community" />
+  <RollTabs />
   <AskedPart v-slot="{ value }" :asked="completeness">
     <p v-if="!value.is_required" class="empty">{{ t(TEXTS.unneeded) }}</p>
     <section v-else class="card">
@@ -28,11 +28,7 @@ const completeness = useQuery(() => loadCompleteness(community));
         <div v-if="value.gap" class="panel warn">
           <p>{{ t(value.gap) }}</p>
           <div class="actions">
-            <RouterLink
-              v-if="isInGroup(context.community.value)"
-              class="button main"
-              :to="linkTo('roll/import', community)"
-            >
+            <RouterLink v-if="isEditor" class="button main" :to="linkTo('roll/import', community)">
               {{ t(TEXTS.importFlats) }}
             </RouterLink>
             <RouterLink class="button" :to="linkTo('roll', community)">{{ t(TEXTS.seeRoll) }}</RouterLink>
@@ -44,7 +40,7 @@ const completeness = useQuery(() => loadCompleteness(community));
         </p>
       </div>
       <TotalsForm
-        v-if="rolesIn(context.community.value).includes('chair')"
+        v-if="isChair"
         :community="community"
         :official="value.official"
         :parking-counts="value.parking_counts"
