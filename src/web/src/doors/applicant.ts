@@ -1,7 +1,7 @@
 /** Looks up whose twelve digits these are. Neither they nor the owner's full name are stored. */
-import { shallowRef, type ShallowRef } from 'vue';
+import { shallowRef } from 'vue';
 import { Refused } from '../base/api.ts';
-import { useForm, type Form } from '../base/form.ts';
+import { useForm } from '../base/form.ts';
 import type { Schema } from '../base/query.ts';
 import { api } from '../desk/client.ts';
 import { t } from '../i18n/index.ts';
@@ -10,12 +10,7 @@ import { TEXTS } from './words.ts';
 
 export type Applicant = Schema<'OwnerToCheck'> & { readonly serial: string };
 
-interface Lookup extends Pick<Form, 'sending' | 'problem'> {
-  readonly applicant: ShallowRef<Applicant | undefined>;
-  readonly lookUp: (serial: string) => Promise<void>;
-}
-
-export function useApplicant(community: string): Lookup {
+export function useApplicant(community: string) {
   const applicant = shallowRef<Applicant>();
   const { sending, problem, send } = useForm();
 

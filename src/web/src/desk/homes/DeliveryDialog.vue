@@ -22,7 +22,6 @@ const { context, homes, afterUndo } = defineProps<{
   /** A callback, because the dialog has closed by then and can no longer emit. */
   afterUndo: () => void;
 }>();
-defineEmits<{ close: []; done: [] }>();
 
 const how = ref<Schema<'HandedHow'>>(homes.length > 1 ? 'letterbox' : 'in_person');
 const by = ref('');
@@ -57,8 +56,6 @@ async function record(): Promise<void> {
     :hint="homes.length <= 3 ? t(listed(homes.map(room))) : undefined"
     :button="t(DELIVERY.record)"
     :submit="record"
-    @close="$emit('close')"
-    @done="$emit('done')"
   >
     <MethodField v-model="how" />
     <SelectField v-if="colleagues.size > 0" v-model="by" :label="t(DELIVERY.by)">

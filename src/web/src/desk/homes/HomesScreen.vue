@@ -2,9 +2,10 @@
 /** The list of homes (各户), with the turnout and each home's state and next action. */
 import { computed } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { asRefused, useQuery } from '../../base/query.ts';
+import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { unlessRefused } from '../parts/unless-refused.ts';
 import { readProgress } from '../timeline/progress.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import HomeList from './HomeList.vue';
@@ -20,11 +21,10 @@ const place = usePlace();
 const overview = useQuery(async () => {
   const [progress, summary] = await Promise.all([
     readProgress(community, poll),
-    api
-      .GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', { params: { path } })
-      .catch((reason: unknown): undefined => {
-        if (asRefused(reason).code !== 'voters_not_frozen') throw reason;
-      }),
+    unlessRefused(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', { params: { path } }),
+      'voters_not_frozen',
+    ),
   ]);
   return { progress, summary };
 });

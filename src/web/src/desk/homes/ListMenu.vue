@@ -6,6 +6,7 @@ import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import QrCode from '../../base/QrCode.vue';
 import { toQueryString, useQuery, type Schema } from '../../base/query.ts';
@@ -15,7 +16,8 @@ import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import DropMenu from '../frame/DropMenu.vue';
 import { linkTo } from '../link.ts';
-import SlipsButton from '../opening/SlipsButton.vue';
+import SlipsDialog from '../opening/SlipsDialog.vue';
+import { SLIP_TEXTS } from '../opening/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import PageActions from '../parts/PageActions.vue';
@@ -92,9 +94,8 @@ const draftNotice = (): Promise<void> =>
     await router.push(linkTo(`notices/${notice}`, path.community, path.poll));
   });
 
-const dialog = ref<'phone' | 'photo_rule'>();
+const dialog = ref<'slips' | 'phone' | 'photo_rule'>();
 const photoRule = ref<Schema<'PhotoRule'> | ''>(context.summary.photo_rule);
-const RULES = ['never', 'unsigned', 'always'] as const;
 
 async function savePhotoRule(): Promise<void> {
   const body = { photo_rule: photoRule.value || 'never' } as const;
@@ -106,11 +107,14 @@ async function savePhotoRule(): Promise<void> {
 
 <template>
   <PageActions>
-    <SlipsButton
+    <button
       v-if="issuer.value === 'service' && context.summary.marks['undelivered']"
-      v-bind="path"
+      type="button"
       class="button"
-    />
+      @click="dialog = 'slips'"
+    >
+      {{ t(SLIP_TEXTS.heading) }}
+    </button>
     <template v-if="mayExport">
       <!-- The printout cannot be narrowed by a search. -->
       <button v-if="!filter.q" type="button" class="button" :disabled="sending" @click="printList">
@@ -151,6 +155,7 @@ async function savePhotoRule(): Promise<void> {
     </DropMenu>
   </PageActions>
   <FormProblem :problem="problem" />
+  <SlipsDialog v-if="dialog === 'slips'" @close="dialog = undefined" />
   <DialogFrame v-if="dialog === 'phone'" :heading="t(MENU.phone)" @close="dialog = undefined">
     <p>{{ t(MENU.phoneHow) }} <a :href="doorsUrl">{{ t(MENU.toDoors) }}</a></p>
     <QrCode class="doors-code" :text="doorsUrl" :label="doorsUrl" />
@@ -163,11 +168,7 @@ async function savePhotoRule(): Promise<void> {
     @close="dialog = undefined"
     @done="dialog = undefined"
   >
-    <ChoiceField
-      v-model="photoRule"
-      :label="t(MENU.photoRuleHint)"
-      :choices="RULES.map((value) => ({ value, name: t(PHOTO_RULES[value]) }))"
-    />
+    <ChoiceField v-model="photoRule" :label="t(MENU.photoRuleHint)" :choices="toChoices(PHOTO_RULES)" />
   </FormDialog>
   <SheetView v-if="sheet" :html="sheet.html" :name="t(sheet.name)" @close="sheet = undefined" />
 </template>

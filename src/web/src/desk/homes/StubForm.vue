@@ -7,7 +7,7 @@ import { randomKey } from '../../base/form.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
-import type { PollPath } from '../papers/papers.ts';
+import type { PollPath } from '../parts/place.ts';
 import { retractDelivery } from '../roll/slips.ts';
 import { quiet, tell } from '../told.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';

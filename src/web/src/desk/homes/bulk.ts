@@ -4,7 +4,8 @@ import type { Schema } from '../../base/query.ts';
 import { isDone } from '../../doors/homes.ts';
 import { groupByStair } from '../../doors/stairs.ts';
 import { api } from '../client.ts';
-import type { Home, PollPath } from './homes.ts';
+import type { PollPath } from '../parts/place.ts';
+import type { Home } from './homes.ts';
 
 /** The server's limits for one request. */
 const MAX_BALLOTS = 500;

@@ -2,11 +2,11 @@
 import type { paths } from '../../api/types.ts';
 import type { Page, Schema } from '../../base/query.ts';
 import { api, readAll } from '../client.ts';
+import type { PollPath } from '../parts/place.ts';
 import type { Role } from '../screen.ts';
 
 const ROUTE = '/api/v1/communities/{community}/polls/{poll}/homes';
 
-export type PollPath = paths[typeof ROUTE]['get']['parameters']['path'];
 export type Home = Schema<'VoterHome'>;
 export type Summary = Schema<'HomesSummary'>;
 export type HomesQuery = NonNullable<paths[typeof ROUTE]['get']['parameters']['query']>;

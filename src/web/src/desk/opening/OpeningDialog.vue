@@ -13,13 +13,12 @@ import { listLockWarnings, lockSetup, proposeExtension } from './locks.ts';
 import { readPreparation } from './steps.ts';
 import { PAPER_ONLY, STEPS, TEXTS } from './words.ts';
 
-const { community, poll } = defineProps<{ community: string; poll: Schema<'Poll'> }>();
-const emit = defineEmits<{ close: []; done: [] }>();
+const { poll } = defineProps<{ poll: Schema<'Poll'> }>();
 
 /** The latest time to which voting may be extended. Empty if no extension is allowed. */
 const extendUntil = ref('');
 const timeline = useQuery(async () => {
-  const preparation = await readPreparation(community, poll.id);
+  const preparation = await readPreparation(poll.community, poll.id);
   const ends = (preparation.timeline.extension_ends ?? [])
     .map((until, index) => ({ until, days: index + 1 }))
     .reverse();
@@ -36,10 +35,7 @@ const stepWarnings = computed(() => (timeline.value ? listLockWarnings(timeline.
 const areWarningsAccepted = ref(false);
 
 async function prepare(key: Form['key']): Promise<void> {
-  if (!timeline.value) return;
-
-  await lockSetup(timeline.value.preparation, extendUntil.value, key);
-  emit('done');
+  if (timeline.value) await lockSetup(timeline.value.preparation, extendUntil.value, key);
 }
 </script>
 
@@ -49,7 +45,6 @@ async function prepare(key: Form['key']): Promise<void> {
     :button="t(STEPS.opening.act)"
     :disabled="!timeline.value || !areWarningsAccepted"
     :submit="prepare"
-    @close="$emit('close')"
   >
     <StepChecks v-if="timeline.value" :warnings="stepWarnings" :against="stepWarnings" />
     <h3>{{ t(TEXTS.publishes) }}</h3>

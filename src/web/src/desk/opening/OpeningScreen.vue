@@ -6,12 +6,13 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
-import { bilingual, t } from '../../i18n/index.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
+import { useCommunity } from '../parts/place.ts';
 import { readAppointedStaff } from '../people/staff.ts';
 import { tell } from '../told.ts';
-import { hasLapsedIn, loadWork, rolesIn, usePlace } from '../work.ts';
+import { hasLapsedIn, loadWork } from '../work.ts';
 import OpeningDialog from './OpeningDialog.vue';
 import PointsPart from './PointsPart.vue';
 import SlipsDialog from './SlipsDialog.vue';
@@ -25,8 +26,7 @@ import './opening.css';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const preparation = useQuery(() => readPreparation(community, poll));
 const steps = computed(() => (preparation.value ? listPreparationSteps(preparation.value) : []));
-const context = usePlace();
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const { overview, isChair } = useCommunity();
 
 /** Once voting has begun, the only remaining action is printing slips. */
 const isBeforeVoting = computed(() =>
@@ -34,7 +34,7 @@ const isBeforeVoting = computed(() =>
     preparation.value?.poll.state ?? '',
   ),
 );
-const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
+const hasLapsed = computed(() => hasLapsedIn(overview.value, poll));
 const tellers = useQuery(async () =>
   (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller'),
 );
@@ -46,8 +46,15 @@ async function reload(): Promise<void> {
   await Promise.all([preparation.again(), loadWork()]);
 }
 
-async function finishStep(step: StepName): Promise<void> {
+function closeDialog(): void {
   openDialog.value = undefined;
+}
+
+async function finishStep(): Promise<void> {
+  const step = openDialog.value;
+  if (!step) return;
+
+  closeDialog();
   tell(bilingual(`已完成：${STEPS[step].name.zh}`, `Done: ${STEPS[step].name.en}`));
   await reload();
 }
@@ -68,8 +75,16 @@ watch(list, (element) => element?.querySelector('.current > .main')?.scrollIntoV
   flush: 'post',
 });
 
-const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema<'SlipsOfStair'>) => number): number =>
-  stairs.reduce((all, stair) => all + getCount(stair), 0);
+function describeStart(opens: string, isDelayed: boolean): Bilingual {
+  if (Date.parse(opens) <= serviceNow()) return TEXTS.late;
+  return isDelayed ? TEXTS.delayed : TEXTS.before;
+}
+
+function describeSlips(stairs: readonly Schema<'SlipsOfStair'>[]): Bilingual {
+  const total = stairs.reduce((sum, stair) => sum + countPaperSlips(stair), 0);
+  const waiting = stairs.reduce((sum, stair) => sum + stair.waiting, 0);
+  return COUNT_TEXTS.slips(total, total - waiting);
+}
 </script>
 
 <template>
@@ -86,15 +101,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
     <template v-else>
       <p v-if="!value.opening">
         {{ t(value.isDelayed ? TEXTS.planned : TEXTS.begins) }}<strong>{{ t(moment(value.poll.meeting.opens)) }}</strong>
-        {{
-          t(
-            Date.parse(value.poll.meeting.opens) > serviceNow()
-              ? value.isDelayed
-                ? TEXTS.delayed
-                : TEXTS.before
-              : TEXTS.late,
-          )
-        }}
+        {{ t(describeStart(value.poll.meeting.opens, value.isDelayed)) }}
       </p>
       <p v-else-if="value.blockers.length === 0 && !value.isDelayed" class="panel good">
         {{ '✓' }}
@@ -144,8 +151,6 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         </template>
         <PointsPart
           v-else-if="name === 'points' && value.voters && isChair"
-          :community="community"
-          :poll="poll"
           :voters="value.voters"
           :is-locked="!isBeforeVoting || !!value.opening"
           @changed="reload"
@@ -162,16 +167,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         />
         <template v-else-if="name === 'slips' && value.stairs.length > 0">
           <p v-if="value.voters?.made_by === 'authority'">{{ t(TEXTS.authorityPrints) }}</p>
-          <p>
-            {{
-              t(
-                COUNT_TEXTS.slips(
-                  sum(value.stairs, countPaperSlips),
-                  sum(value.stairs, (stair) => countPaperSlips(stair) - stair.waiting),
-                ),
-              )
-            }}
-          </p>
+          <p>{{ t(describeSlips(value.stairs)) }}</p>
         </template>
 
         <template v-if="isChair">
@@ -208,32 +204,9 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
       <RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.toTellers) }}</RouterLink>
     </p>
 
-    <TrusteesDialog
-      v-if="openDialog === 'trustees'"
-      :preparation="value"
-      @close="openDialog = undefined"
-      @done="finishStep('trustees')"
-    />
-    <VotersDialog
-      v-else-if="openDialog === 'voters'"
-      :is-paper-only="value.poll.paper_only === true"
-      :community="community"
-      :poll="poll"
-      @close="openDialog = undefined"
-      @done="finishStep('voters')"
-    />
-    <OpeningDialog
-      v-else-if="openDialog === 'opening'"
-      :community="community"
-      :poll="value.poll"
-      @close="openDialog = undefined"
-      @done="finishStep('opening')"
-    />
-    <SlipsDialog
-      v-else-if="openDialog === 'slips'"
-      :community="community"
-      :poll="poll"
-      @close="openDialog = undefined"
-    />
+    <TrusteesDialog v-if="openDialog === 'trustees'" :preparation="value" @close="closeDialog" @done="finishStep" />
+    <VotersDialog v-else-if="openDialog === 'voters'" :poll="value.poll" @close="closeDialog" @done="finishStep" />
+    <OpeningDialog v-else-if="openDialog === 'opening'" :poll="value.poll" @close="closeDialog" @done="finishStep" />
+    <SlipsDialog v-else-if="openDialog === 'slips'" @close="closeDialog" />
   </AskedPart>
 </template>

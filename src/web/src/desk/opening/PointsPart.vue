@@ -8,19 +8,18 @@ import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api, fileBody } from '../client.ts';
 import { saveBytes } from '../file.ts';
+import { usePollPath } from '../parts/place.ts';
 import { tell } from '../told.ts';
 import { COUNT_TEXTS, TEXTS } from './words.ts';
 
-const { community, poll, voters } = defineProps<{
-  community: string;
-  poll: string;
+const { voters } = defineProps<{
   voters: Schema<'VotersShown'>;
   /** Whether the credentials are locked. The voter list can still be exported for replacement slips. */
   isLocked: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const { sending, problem, wrong, send } = useForm();
-const params = { path: { community, poll } };
+const params = { path: usePollPath() };
 
 const exportVoters = (): Promise<void> =>
   send(async () => {

@@ -15,6 +15,7 @@ import { api } from '../client.ts';
 import { readHomes } from '../homes/homes.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import { usePollPath } from '../parts/place.ts';
 import SheetView from '../parts/SheetView.vue';
 import { bracketed, DESK_TEXTS, nameStair } from '../words.ts';
 import { countPaperSlips, readStairs } from './steps.ts';
@@ -22,8 +23,9 @@ import { printSlips, SLIP_TEXTS } from './words.ts';
 
 type Stair = Schema<'SlipsOfStair'>;
 
-const { community, poll } = defineProps<{ community: string; poll: string }>();
 const emit = defineEmits<{ close: [] }>();
+
+const { community, poll } = usePollPath();
 const params = { path: { community, poll } };
 
 const slipsQuery = useQuery(async () => {

@@ -9,14 +9,12 @@ import TrusteeFields from './TrusteeFields.vue';
 import { STEPS, TEXTS } from './words.ts';
 
 const { preparation } = defineProps<{ preparation: Preparation }>();
-const emit = defineEmits<{ close: []; done: [] }>();
 const fields = useTemplateRef<{ appoint: (key: Form['key'], anew: boolean) => Promise<void> }>('fields');
 /** Whether the current trustees have submitted key material, which replacing them would discard. */
 const hasSubmissions = computed(() => Boolean(preparation.trustees?.messages.length));
 
 async function submit(key: Form['key']): Promise<void> {
   await fields.value?.appoint(key, hasSubmissions.value);
-  emit('done');
 }
 </script>
 
@@ -27,7 +25,6 @@ async function submit(key: Form['key']): Promise<void> {
     :heading="t(hasSubmissions ? TEXTS.anew : STEPS.trustees.name)"
     :button="t(TEXTS.name)"
     :submit="submit"
-    @close="$emit('close')"
   >
     <p v-if="hasSubmissions" class="panel warn">{{ t(TEXTS.anewNote) }}</p>
     <TrusteeFields ref="fields" :preparation="preparation" :wrong="wrong" />

@@ -2,7 +2,7 @@
 /** Locks the voter list, if that did not happen with the announcement. */
 import { computed, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
-import { useQuery } from '../../base/query.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import StepChecks from '../timeline/StepChecks.vue';
@@ -12,18 +12,16 @@ import { listMakerWarnings, lockVoters, type Maker } from './locks.ts';
 import MakerChoice from './MakerChoice.vue';
 import { PAPER_ONLY, STEPS, TEXTS } from './words.ts';
 
-const { community, poll, isPaperOnly } = defineProps<{ community: string; poll: string; isPaperOnly: boolean }>();
-const emit = defineEmits<{ close: []; done: [] }>();
+const { poll } = defineProps<{ poll: Schema<'Poll'> }>();
+
+const path = { community: poll.community, poll: poll.id };
 const maker = ref<Maker>('service');
 
-const timeline = useQuery(() => readTimeline({ community, poll }));
+const timeline = useQuery(() => readTimeline(path));
 const warnings = computed(() => (timeline.value ? listMakerWarnings(timeline.value, maker.value) : []));
 const areWarningsAccepted = ref(false);
 
-async function submit(key: Form['key']): Promise<void> {
-  await lockVoters({ community, poll }, maker.value, key);
-  emit('done');
-}
+const submit = (key: Form['key']): Promise<void> => lockVoters(path, maker.value, key);
 </script>
 
 <template>
@@ -32,10 +30,9 @@ async function submit(key: Form['key']): Promise<void> {
     :button="t(STEPS.voters.act)"
     :disabled="timeline.waiting || !areWarningsAccepted"
     :submit="submit"
-    @close="$emit('close')"
   >
-    <p class="panel warn">{{ t(isPaperOnly ? PAPER_ONLY.votersFix : TEXTS.votersFix) }}</p>
-    <MakerChoice v-if="!isPaperOnly" v-model="maker" />
+    <p class="panel warn">{{ t(poll.paper_only ? PAPER_ONLY.votersFix : TEXTS.votersFix) }}</p>
+    <MakerChoice v-if="!poll.paper_only" v-model="maker" />
     <StepChecks v-if="warnings.length > 0" :warnings="warnings" :against="warnings" />
     <template #actions><WarningsTick :against="warnings" @settled="areWarningsAccepted = $event" /></template>
   </FormDialog>

@@ -2,12 +2,8 @@
 import type { Form } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
+import type { PollPath } from '../parts/place.ts';
 import { readPreparation, usesServiceKey, type Preparation } from './steps.ts';
-
-export interface PollPath {
-  readonly community: string;
-  readonly poll: string;
-}
 
 /** Who generates the credentials. */
 export type Maker = Schema<'CredentialMaker'>;

@@ -1,7 +1,7 @@
 /** Works out the status of each step between announcing a poll and opening it. */
-import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
+import { unlessRefused } from '../parts/unless-refused.ts';
 import { readTimeline } from '../timeline/progress.ts';
 
 export type Trustees = Schema<'TrusteeTable'>;
@@ -20,19 +20,13 @@ export interface Preparation {
   readonly isDelayed: boolean;
 }
 
-/** Turns a 404 response into `undefined`. */
-const unlessMissing = <T>(request: Promise<T>): Promise<T | undefined> =>
-  request.catch((reason: unknown) =>
-    reason instanceof Refused && reason.status === 404 ? undefined : Promise.reject(reason as Error),
-  );
-
 export async function readPreparation(community: string, id: string): Promise<Preparation> {
   const params = { path: { community, poll: id } };
   const [poll, trustees, voters, opening, timeline] = await Promise.all([
     api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
-    unlessMissing(api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', { params })),
-    unlessMissing(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params })),
-    unlessMissing(api.GET('/api/v1/communities/{community}/polls/{poll}/opening', { params })),
+    unlessRefused(api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', { params }), 404),
+    unlessRefused(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params }), 404),
+    unlessRefused(api.GET('/api/v1/communities/{community}/polls/{poll}/opening', { params }), 404),
     readTimeline(params.path),
   ]);
 
@@ -59,9 +53,7 @@ export async function readStairs(community: string, poll: string): Promise<reado
   const request = api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', {
     params: { path: { community, poll } },
   });
-  const { stairs } = await request.catch((reason: unknown) =>
-    reason instanceof Refused && reason.status === 403 ? { stairs: [] } : Promise.reject(reason as Error),
-  );
+  const { stairs = [] } = (await unlessRefused(request, 403)) ?? {};
 
   const collator = new Intl.Collator('zh-CN', { numeric: true });
   return [...stairs].sort(

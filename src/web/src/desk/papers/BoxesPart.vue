@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Records when and where the ballot boxes were opened, with witnesses and photos. */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
@@ -32,10 +33,7 @@ const { fields, clear } = useDraft(`boxes/${poll.id}`, {
 });
 const openedAt = ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOString());
 const isAddingAnother = ref(false);
-const seals = computed(() => [
-  { value: 'intact', name: t(BOXES.intact) },
-  { value: 'broken', name: t(BOXES.broken) },
-]);
+const SEAL_STATES = { intact: BOXES.intact, broken: BOXES.broken };
 
 const { sending, problem, wrong, key, send } = useForm();
 const record = (): Promise<void> =>
@@ -97,7 +95,7 @@ const record = (): Promise<void> =>
           :most="800"
           :wrong="wrong['witnesses']"
         />
-        <ChoiceField v-model="fields.seals" class="inline" :label="t(BOXES.seals)" :choices="seals" />
+        <ChoiceField v-model="fields.seals" class="inline" :label="t(BOXES.seals)" :choices="toChoices(SEAL_STATES)" />
         <TextField
           v-model="fields.remark"
           :label="t(BOXES.remark)"

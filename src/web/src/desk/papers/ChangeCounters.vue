@@ -7,10 +7,12 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { usePollPath } from '../parts/place.ts';
 import { TEXTS } from './counter-words.ts';
 
-const { community, poll } = defineProps<{ community: string; poll: string }>();
 const emit = defineEmits<{ done: [] }>();
+
+const params = { path: usePollPath() };
 
 const reason = ref('');
 const { sending, problem, wrong, send } = useForm();
@@ -18,7 +20,7 @@ const { sending, problem, wrong, send } = useForm();
 const restartCount = (): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', {
-      params: { path: { community, poll } },
+      params,
       body: { reason: reason.value },
     });
     emit('done');

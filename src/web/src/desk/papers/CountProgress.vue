@@ -3,15 +3,15 @@
 import { computed } from 'vue';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
+import { useCommunity } from '../parts/place.ts';
 import StageList from '../parts/StageList.vue';
-import { rolesIn, usePlace } from '../work.ts';
 import type { PaperOverview } from './papers.ts';
 import TellerNames from './TellerNames.vue';
 import { PROGRESS } from './words.ts';
 
 const { overview } = defineProps<{ overview: PaperOverview }>();
 const { community, id: poll } = overview.details;
-const context = usePlace();
+const { isChair } = useCommunity();
 const stages = computed(() => [
   { name: PROGRESS.open, isDone: overview.boxes.openings.length > 0 },
   { name: PROGRESS.count, isDone: overview.papers.agreed },
@@ -34,7 +34,7 @@ const OTHER_TASKS = [
       <TellerNames :community="community" :poll="poll" />
       <StageList :stages="stages" />
     </section>
-    <section v-if="rolesIn(context.community.value).includes('chair')" class="card">
+    <section v-if="isChair" class="card">
       <header><h2>{{ t(PROGRESS.meanwhile) }}</h2></header>
       <ul class="lines">
         <li v-if="!overview.details.paper_only">{{ t(PROGRESS.trustees) }}</li>

@@ -88,7 +88,7 @@ async function refresh(): Promise<void> {
       <FoldPart v-if="!isRecount && boxes.openings.length > 0" :title="t(BOXES.photos)">
         <FolderPart :community="community" :poll="poll" folder="boxes" :name="t(BOXES.photos)" @changed="refresh" />
       </FoldPart>
-      <ChangeCounters v-if="papers.entered.length > 0" :community="community" :poll="poll" @done="refresh" />
+      <ChangeCounters v-if="papers.entered.length > 0" @done="refresh" />
     </template>
     <template v-else>
       <p v-if="stage === 'no_papers'" class="panel">
@@ -99,8 +99,6 @@ async function refresh(): Promise<void> {
       <p v-if="stage === 'counting' && isRecount" class="card">{{ t(TEXTS.cannotRecount) }}</p>
       <SealPart
         v-if="papers.agreed"
-        :community="community"
-        :poll="poll"
         :papers="papers"
         :is-teller="canCount"
         :needs-photos="!isRecount && boxes.photos === 0"

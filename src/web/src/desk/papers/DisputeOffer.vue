@@ -4,7 +4,7 @@ import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
-import type { PollPath } from './papers.ts';
+import type { PollPath } from '../parts/place.ts';
 import { DISPUTE } from './scan-words.ts';
 import { FAULTS, isFault, judgeAgain, type Condition, type Verdict } from './verdicts.ts';
 import { ENVELOPES } from './words.ts';

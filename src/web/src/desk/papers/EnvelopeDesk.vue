@@ -1,39 +1,53 @@
 <script setup lang="ts">
 /** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { closeOf } from '../timeline/dates.ts';
+import BoxRow from './BoxRow.vue';
 import UnmatchedTicks from './UnmatchedTicks.vue';
 import BalancePart from './BalancePart.vue';
 import BoxesPart from './BoxesPart.vue';
 import type { PaperOverview } from './papers.ts';
 import ReviewPart from './ReviewPart.vue';
 import ScanPart from './ScanPart.vue';
-import SealsPart from './SealsPart.vue';
 import { SEALS, TEXTS } from './words.ts';
 
 const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
-defineEmits<{ changed: [] }>();
+const emit = defineEmits<{ changed: [] }>();
 
 const path = { community: overview.details.community, poll: overview.details.id };
 const isEmptyingBoxes = computed(() => overview.boxes.takes_entries);
-const confirmedBoxes = computed(() =>
-  isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : [],
-);
+const boxes = computed(() => overview.boxes.boxes ?? []);
+const confirmedBoxes = computed(() => (isEmptyingBoxes.value ? boxes.value.filter(({ seal }) => seal) : []));
 const isBalanced = computed(() => isEmptyingBoxes.value && overview.boxes.balanced === true);
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
+
+const isAddingBox = ref(false);
+
+function finishAddingBox(): void {
+  isAddingBox.value = false;
+  emit('changed');
+}
 </script>
 
 <template>
-  <SealsPart
-    v-if="isEmptyingBoxes"
-    :poll="overview.details"
-    :boxes="overview.boxes.boxes ?? []"
-    :is-ready="isBalanced"
-    @changed="$emit('changed')"
-  />
+  <section v-if="isEmptyingBoxes" class="card">
+    <h2>{{ t(SEALS.heading) }}</h2>
+    <p v-if="confirmedBoxes.length === 0">{{ t(SEALS.how) }}</p>
+    <p
+      v-else-if="boxes.every(({ state, proposal }) => state === 'balanced' && !proposal)"
+      class="panel"
+      :class="isBalanced ? 'good' : 'warn'"
+      role="status"
+    >
+      {{ t(isBalanced ? SEALS.next : SEALS.unsettled) }}
+    </p>
+    <BoxRow v-for="box in boxes" :key="box.box" :poll="overview.details" :box="box" @changed="$emit('changed')" />
+    <BoxRow v-if="isAddingBox || boxes.length === 0" :poll="overview.details" @changed="finishAddingBox" />
+    <button v-else type="button" class="quiet" @click="isAddingBox = true">{{ t(SEALS.further) }}</button>
+  </section>
   <p v-else-if="overview.details.state === 'closed'" class="panel warn">{{ t(TEXTS.late) }}</p>
   <p v-else-if="overview.papers.balance.issued === 0" class="panel">
     {{ t(TEXTS.nonePrinted) }}

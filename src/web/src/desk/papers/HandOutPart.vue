@@ -5,14 +5,16 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { usePollPath } from '../parts/place.ts';
 import { nameBuilding } from '../words.ts';
 import { loadWork } from '../work.ts';
-import type { PollPath } from './papers.ts';
 import StairHandOut from './StairHandOut.vue';
 import { HAND_OUT } from './words.ts';
 
-const { path, issuedCount } = defineProps<{ path: PollPath; issuedCount: number; isInTime: boolean }>();
+const { issuedCount } = defineProps<{ issuedCount: number; isInTime: boolean }>();
 const emit = defineEmits<{ changed: [] }>();
+
+const path = usePollPath();
 
 const id = useId();
 const building = ref<string>();
@@ -46,7 +48,6 @@ async function refresh(): Promise<void> {
       <StairHandOut
         v-for="stairwell in stairwells"
         :key="`${stairwell.building}/${stairwell.stair}`"
-        :path="path"
         :stairwell="stairwell"
         @changed="refresh"
       />

@@ -67,7 +67,6 @@ const loadPage = ({ q, cursor }: ListQuery) =>
     </section>
     <HandOutPart
       v-if="papers.balance.issued > 0"
-      :path="params.path"
       :issued-count="papers.balance.issued"
       :is-in-time="canIssue"
       @changed="handOutCount += 1"

@@ -8,7 +8,7 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
-import type { PollPath } from './papers.ts';
+import type { PollPath } from '../parts/place.ts';
 import { DISPUTE, SURPLUS } from './scan-words.ts';
 import VerdictLine from './VerdictLine.vue';
 import { judgeAgain, SOUND_CONDITIONS, type Condition, type Verdict } from './verdicts.ts';

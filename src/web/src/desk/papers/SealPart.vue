@@ -9,15 +9,15 @@ import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, download, fileBody } from '../client.ts';
+import { SCANS } from '../documents.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
+import { usePollPath } from '../parts/place.ts';
 import SheetView from '../parts/SheetView.vue';
 import ChangeCounters from './ChangeCounters.vue';
 import { TEXTS } from './words.ts';
 
-const { community, poll, papers, isTeller } = defineProps<{
-  community: string;
-  poll: string;
+const { papers, isTeller } = defineProps<{
   papers: Schema<'Papers'>;
   isTeller: boolean;
   /** Whether photos of the box opening are still missing. */
@@ -25,6 +25,7 @@ const { community, poll, papers, isTeller } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 
+const { community, poll } = usePollPath();
 const params = { path: { community, poll } };
 const { sending, problem, send } = useForm();
 const sheet = shallowRef<string>();
@@ -89,12 +90,7 @@ const seal = (scan: string): Promise<void> =>
       </li>
       <li>
         <label class="button file">
-          {{ t(TEXTS.upload) }}<input
-            type="file"
-            accept="image/jpeg,image/png,image/webp,application/pdf"
-            :disabled="sending"
-            @change="upload"
-          />
+          {{ t(TEXTS.upload) }}<input type="file" :accept="SCANS" :disabled="sending" @change="upload" />
         </label>
         <span v-if="papers.scan" class="is-good"> ✓ {{ t(TEXTS.uploaded) }}</span>
       </li>
@@ -127,7 +123,7 @@ const seal = (scan: string): Promise<void> =>
         </p>
       </li>
     </ol>
-    <ChangeCounters :community="community" :poll="poll" @done="$emit('done')" />
+    <ChangeCounters @done="$emit('done')" />
   </template>
   <SheetView v-if="sheet" :html="sheet" :name="t(TEXTS.sheet)" prints-at-once @close="sheet = undefined" />
 </template>

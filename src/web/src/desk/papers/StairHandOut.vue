@@ -9,15 +9,14 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import FolderPart from '../parts/FolderPart.vue';
+import { usePollPath } from '../parts/place.ts';
 import { nameStair } from '../words.ts';
-import type { PollPath } from './papers.ts';
 import { HAND_OUT } from './words.ts';
 
-const { path, stairwell } = defineProps<{
-  path: PollPath;
-  stairwell: Schema<'HandOutStairwell'>;
-}>();
+const { stairwell } = defineProps<{ stairwell: Schema<'HandOutStairwell'> }>();
 const emit = defineEmits<{ changed: [] }>();
+
+const path = usePollPath();
 
 const pending = computed(() => stairwell.flats.filter(({ handed }) => !handed));
 // Flats that an earlier list left out stay unticked until somebody reaches them.

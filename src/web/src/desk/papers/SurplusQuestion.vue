@@ -5,7 +5,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
-import type { PollPath } from './papers.ts';
+import type { PollPath } from '../parts/place.ts';
 import { SURPLUS, UNDERCOUNT_REASON } from './scan-words.ts';
 import type { Surplus } from './scans.ts';
 import { SEALS } from './words.ts';

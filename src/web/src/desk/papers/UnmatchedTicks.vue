@@ -6,10 +6,11 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
+import type { PollPath } from '../parts/place.ts';
 import { listed } from '../words.ts';
 import { UNMATCHED } from './words.ts';
 
-const { path, boxes } = defineProps<{ path: { community: string; poll: string }; boxes: Schema<'Boxes'> }>();
+const { path, boxes } = defineProps<{ path: PollPath; boxes: Schema<'Boxes'> }>();
 
 const unmatchedQuery = useQuery(() =>
   api.GET('/api/v1/communities/{community}/polls/{poll}/ticks/unmatched', { params: { path } }),

@@ -1,7 +1,8 @@
 /** Issues paper ballots, creating their serials as they are needed. */
 import { asRefused, type Schema } from '../../base/query.ts';
 import { api, readAll } from '../client.ts';
-import type { PaperOverview, PollPath } from './papers.ts';
+import type { PollPath } from '../parts/place.ts';
+import type { PaperOverview } from './papers.ts';
 
 /** The maximum number of serials that the service creates per request. */
 const MAX_BATCH_SIZE = 500;

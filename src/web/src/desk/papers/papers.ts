@@ -2,13 +2,8 @@
 import { computed } from 'vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { useCommunity, type PollPath } from '../parts/place.ts';
 import './papers.css';
-
-export interface PollPath {
-  readonly community: string;
-  readonly poll: string;
-}
 
 export interface PaperOverview {
   readonly details: Schema<'Poll'>;
@@ -28,11 +23,11 @@ export async function readOverview(path: PollPath): Promise<PaperOverview> {
 
 export function usePapers(community: string, poll: string) {
   const params = { path: { community, poll } };
-  const context = usePlace();
+  const { hasRole, isChair } = useCommunity();
   return {
     params,
     asked: useQuery(() => readOverview(params.path)),
-    isTeller: computed(() => rolesIn(context.community.value).includes('teller')),
-    isChair: computed(() => rolesIn(context.community.value).includes('chair')),
+    isTeller: computed(() => hasRole('teller')),
+    isChair,
   };
 }

@@ -3,7 +3,7 @@ import { room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api } from '../client.ts';
-import type { PollPath } from './papers.ts';
+import type { PollPath } from '../parts/place.ts';
 import { DISPUTE, SCAN } from './scan-words.ts';
 import { STATES, TEXTS } from './words.ts';
 

@@ -18,7 +18,6 @@ const { community, colleague, buildings, others } = defineProps<{
   others: readonly Colleague[];
 }>();
 const emit = defineEmits<{
-  close: [];
   done: [];
   /** Emitted after an undo, or when someone else has changed the assignment. */
   changed: [];
@@ -62,7 +61,6 @@ async function save(): Promise<void> {
     :button="t(DESK_TEXTS.save)"
     :disabled="buildings.length === 0"
     :submit="save"
-    @close="$emit('close')"
   >
     <p v-if="conflictingBuildings" class="panel warn" role="alert">
       {{ t(TEXTS.stale) }}

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Checkboxes for a canvasser's buildings, with a live list of the buildings that are still unassigned. */
-import { computed, useId } from 'vue';
+import { computed } from 'vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { nameBuilding } from '../words.ts';
@@ -15,13 +15,10 @@ const { label, buildings, others } = defineProps<{
 }>();
 /** The selected buildings, spelled as on the roll. */
 const ticked = defineModel<readonly string[]>({ required: true });
-const id = useId();
-
-const unassignedBuildings = computed(() =>
-  unassigned(buildings, others).filter(({ name }) => !ticked.value.some((selected) => isSame(selected, name))),
-);
 
 const isSelected = (name: string): boolean => ticked.value.some((selected) => isSame(selected, name));
+const unassignedBuildings = computed(() => unassigned(buildings, others).filter(({ name }) => !isSelected(name)));
+
 const toggle = (name: string): unknown =>
   (ticked.value = isSelected(name)
     ? ticked.value.filter((selected) => !isSame(selected, name))
@@ -45,12 +42,7 @@ const listCanvassers = (name: string): string =>
         </span>
       </label>
     </div>
-    <p
-      v-if="buildings.length > 0"
-      :id="`${id}-left`"
-      role="status"
-      :class="{ 'is-good': unassignedBuildings.length === 0 }"
-    >
+    <p v-if="buildings.length > 0" role="status" :class="{ 'is-good': unassignedBuildings.length === 0 }">
       <template v-if="unassignedBuildings.length > 0">
         {{ t(TEXTS.unassigned) }}<strong>{{ t(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong>
       </template>

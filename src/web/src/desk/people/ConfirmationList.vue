@@ -11,9 +11,10 @@ import { adviceFor } from '../desktop-advice.ts';
 import { linkTo } from '../link.ts';
 import { draftNotice } from '../notices/begin.ts';
 import FormDialog from '../parts/FormDialog.vue';
+import { useCommunity } from '../parts/place.ts';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork } from '../work.ts';
 import {
   describeAnnouncement,
   describeConfirmers,
@@ -31,10 +32,9 @@ const { community, poll, questions } = defineProps<{
 
 const path = { community, poll };
 const router = useRouter();
-const place = usePlace();
+const { isChair } = useCommunity();
 const { sending, problem, send } = useForm();
 
-const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
 const rows = computed(() =>
   questions.map((question) => ({
     question,

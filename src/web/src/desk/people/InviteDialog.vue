@@ -9,6 +9,7 @@ import type { Schema } from '../../base/query.ts';
 import { COMMON_TEXTS } from '../../base/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { splitNames } from '../papers/witnesses.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FormActions from '../parts/FormActions.vue';
 import LinkCard from '../parts/LinkCard.vue';
@@ -20,10 +21,8 @@ import { invitationWords } from './invitation-words.ts';
 import { isCounted, type Colleague } from './staff.ts';
 import { describeAppointment, JOBS, TEXTS } from './words.ts';
 
-const { community, communityName, roles, buildings, staff } = defineProps<{
+const { community, roles, buildings, staff } = defineProps<{
   community: string;
-  /** The community's name. */
-  communityName: string;
   /** The roles that the user may grant. */
   roles: readonly Grant[];
   buildings: readonly Schema<'Building'>[];
@@ -44,12 +43,7 @@ const canvassers = computed(() => staff.filter((person) => person.role === 'canv
 
 const isPropertyStaff = ref(false);
 const namesText = ref('');
-const names = computed(() =>
-  namesText.value
-    .split(/[\n、，,；;]/)
-    .map((name) => name.trim())
-    .filter(Boolean),
-);
+const names = computed(() => splitNames(namesText.value).map((name) => name.trim()));
 
 const links = shallowRef<readonly { name: string; link: Schema<'Link'> }[]>([]);
 const linkIndex = ref(0);
@@ -111,7 +105,7 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
       </p>
       <LinkCard
         :link="currentLink.link.link"
-        :words="invitationWords(communityName, role, currentLink.link.link, currentLink.name)"
+        :words="invitationWords(context.community.value?.name ?? '', role, currentLink.link.link, currentLink.name)"
         :until="currentLink.link.expires_at"
         :busy="sending"
         @done="$emit('close')"

@@ -11,12 +11,13 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { useRepeat } from '../repeat.ts';
 import type { Role } from '../screen.ts';
 import { session } from '../session.ts';
 import { quiet, tell } from '../told.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork } from '../work.ts';
 import { labelled, listed, ROLES } from '../words.ts';
 import AccountWarnings from './AccountWarnings.vue';
 import AssignDialog from './AssignDialog.vue';
@@ -39,15 +40,11 @@ import { JOBS, TEXTS } from './words.ts';
 import './people.css';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
-const ownRoles = computed(() => rolesIn(context.community.value));
-const hasRole = (...roles: readonly Role[]): boolean => roles.some((role) => ownRoles.value.includes(role));
+const { overview, roles: ownRoles, hasRole } = useCommunity();
 const grantableRoles = computed(() => grantable(ownRoles.value));
 /** Subdistrict office staff can invite chairs but cannot revoke roles. */
 const invitableRoles = computed(() =>
-  context.community.value?.office_staff
-    ? [...new Set(['chair' as const, ...grantableRoles.value])]
-    : grantableRoles.value,
+  overview.value?.office_staff ? [...new Set(['chair' as const, ...grantableRoles.value])] : grantableRoles.value,
 );
 
 const staffQuery = useQuery(async () => {
@@ -132,6 +129,7 @@ const canAssign = (buildings: readonly Schema<'Building'>[]): boolean =>
 const mayStepDown = computed(
   () => (staffQuery.value?.staff ?? []).filter((person) => person.role === 'chair').length > 1,
 );
+const isSelf = ({ account }: Colleague): boolean => account === session.me?.id;
 const mayManage = computed(() => hasRole('chair', 'member', 'supervisor', 'operator'));
 
 const { sending, problem, key, send } = useForm();
@@ -223,20 +221,12 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               {{ t(TEXTS.assign) }}
             </button>
             <button
-              v-if="mayManage && person.account !== session.me?.id"
+              v-if="isSelf(person) ? role === 'chair' && mayStepDown : mayManage"
               type="button"
               class="small-button"
               @click="manage(person, staff)"
             >
-              {{ t(TEXTS.manage) }}
-            </button>
-            <button
-              v-else-if="role === 'chair' && mayStepDown && person.account === session.me?.id"
-              type="button"
-              class="small-button"
-              @click="manage(person, staff)"
-            >
-              {{ t(TEXTS.stepDown) }}
+              {{ t(isSelf(person) ? TEXTS.stepDown : TEXTS.manage) }}
             </button>
           </li>
         </ul>
@@ -250,7 +240,6 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     <InviteDialog
       v-if="isInviting"
       :community="community"
-      :community-name="context.community.value?.name ?? ''"
       :roles="invitableRoles"
       :buildings="buildings"
       :staff="staff"
@@ -269,9 +258,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     />
     <PersonDialog
       v-if="managedPerson"
-      :community="community"
       :assignments="managedPerson"
-      :may-view-phone="hasRole('chair', 'member', 'supervisor')"
       :revocable-roles="grantableRoles"
       :may-step-down="mayStepDown"
       @close="managedPerson = undefined"

@@ -8,6 +8,7 @@ import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
+import { useCommunity } from '../parts/place.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { labelled, ROLES } from '../words.ts';
@@ -16,18 +17,17 @@ import { resetWords } from './invitation-words.ts';
 import type { Colleague } from './staff.ts';
 import { TEXTS } from './words.ts';
 
-const { community, assignments, mayViewPhone, revocableRoles, mayStepDown } = defineProps<{
-  community: string;
+const { assignments, revocableRoles, mayStepDown } = defineProps<{
   /** One entry for each role that this person has in the community. */
   assignments: readonly Colleague[];
-  /** Whether the user may view the phone number. */
-  mayViewPhone: boolean;
   /** The roles that the user may revoke. */
   revocableRoles: readonly Grant[];
   /** Whether another chair would remain. */
   mayStepDown: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
+
+const { community, hasRole } = useCommunity();
 
 const person = assignments[0];
 const isSelf = person?.account === session.me?.id;
@@ -89,7 +89,7 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
     />
     <template v-else>
       <p>{{ t(labelled(TEXTS.login, person.login)) }}</p>
-      <template v-if="mayViewPhone && !isSelf && person.role !== 'property_company'">
+      <template v-if="hasRole('chair', 'member', 'supervisor') && !isSelf && person.role !== 'property_company'">
         <h3>{{ t(TEXTS.phone) }}</h3>
         <p v-if="phone === null">{{ t(TEXTS.noPhone) }}</p>
         <p v-else-if="phone"><a :href="`tel:${phone}`">{{ phone }}</a></p>

@@ -11,11 +11,12 @@ import { asRefused, useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { useCommunity } from '../parts/place.ts';
 import { readRulings } from '../rulings/rulings.ts';
 import TellerQuota from '../team/TellerQuota.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
-import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import { ROLES } from '../words.ts';
 import AssignDialog from './AssignDialog.vue';
 import CanvasserTable from './CanvasserTable.vue';
@@ -31,9 +32,9 @@ import { JOBS, TEXTS } from './words.ts';
 import './people.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const context = usePlace();
-const hasEnded = computed(() => isCounted(context.poll.value?.state));
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const { poll: current } = usePlace();
+const hasEnded = computed(() => isCounted(current.value?.state));
+const { isChair, isEditor } = useCommunity();
 const mayAppoint = computed(() => isChair.value && !hasEnded.value);
 
 const staffQuery = useQuery(async () => {
@@ -49,14 +50,8 @@ const staffQuery = useQuery(async () => {
 const reload = (): Promise<unknown> => Promise.all([staffQuery.again(), loadWork()]);
 const keyOf = ({ account, role }: Colleague): string => `${account} ${role}`;
 
-interface RoleGroup {
-  readonly role: 'teller' | 'canvasser';
-  readonly people: readonly Colleague[];
-  /** Eligible people who have not been appointed. */
-  readonly available: readonly Colleague[];
-}
-
-const roleGroups = computed((): readonly RoleGroup[] => {
+/** The people in each role. Those who are `available` are eligible, but have not been appointed. */
+const roleGroups = computed(() => {
   const { staff = [], barred, appointed } = staffQuery.value ?? {};
   return (['teller', 'canvasser'] as const).map((role) => {
     const people = staff.filter((person) => person.role === role);
@@ -125,7 +120,7 @@ const canvassers = computed(() =>
 );
 /** Today does not ask about a late canvasser who only delivers, so this is the way to confirm her in advance. */
 const unconfirmed = useQuery(async () => {
-  if (hasEnded.value || !isInGroup(context.community.value)) return [];
+  if (hasEnded.value || !isEditor.value) return [];
 
   const params = { path: { community, poll } };
   const { questions } = await api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params });

@@ -14,7 +14,6 @@ import { tell } from '../told.ts';
 import { TEXTS } from './words.ts';
 
 const { progress } = defineProps<{ progress: Progress }>();
-const emit = defineEmits<{ close: []; done: [] }>();
 const end = closeOf(progress.poll);
 const latest = progress.timeline.voting?.extend_until;
 // Voting can be extended only once, so default to the latest possible time.
@@ -33,7 +32,6 @@ async function extend(): Promise<void> {
   };
   await api.POST('/api/v1/communities/{community}/polls/{poll}/extend', { params, body: { until: until.value } });
   tell(TEXTS.extended);
-  emit('done');
 }
 </script>
 
@@ -46,7 +44,6 @@ async function extend(): Promise<void> {
     problem-below
     :disabled="!isLater"
     :submit="extend"
-    @close="$emit('close')"
   >
     <p v-if="end && latest">{{ t(describeEnds(deadline(end), deadline(latest))) }}</p>
     <TimeField v-model="until" ends :label="t(TEXTS.newEnd)" :wrong="wrong['until']" />

@@ -12,18 +12,16 @@ import { api } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FormActions from '../parts/FormActions.vue';
+import { usePollPath } from '../parts/place.ts';
 import { tell } from '../told.ts';
 import { labelled, nameStair } from '../words.ts';
 import type { OpenStair } from './gap.ts';
 import { TEXTS } from './words.ts';
 
-const { community, poll, stairs, suggested } = defineProps<{
-  community: string;
-  poll: string;
-  stairs: readonly OpenStair[];
-  suggested: OpenStair;
-}>();
+const { stairs, suggested } = defineProps<{ stairs: readonly OpenStair[]; suggested: OpenStair }>();
 const emit = defineEmits<{ close: []; done: [] }>();
+
+const params = { path: usePollPath() };
 const selectedIndex = ref(
   stairs.findIndex(({ building, stair }) => building === suggested.building && stair === suggested.stair),
 );
@@ -32,10 +30,7 @@ const { sending, problem, send } = useForm();
 const remind = (): Promise<void> =>
   send(async () => {
     const { building, stair } = stairs[selectedIndex.value] ?? suggested;
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', {
-      params: { path: { community, poll } },
-      body: { building, stair },
-    });
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', { params, body: { building, stair } });
     tell(TEXTS.reminded);
     emit('done');
   });

@@ -19,11 +19,12 @@ import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
+import { useCommunity } from '../parts/place.ts';
 import { closeOf, dayAt, lastDayBefore } from '../timeline/dates.ts';
 import { writePollPost } from '../timeline/post.ts';
 import { readProgress } from '../timeline/progress.ts';
 import { DESK_TEXTS, nameStair } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork } from '../work.ts';
 import DayChart from './DayChart.vue';
 import { listDays } from './days.ts';
 import { includeBoxes, listStaffSides } from './estimate.ts';
@@ -80,14 +81,10 @@ watch(
   (code) => code === 'participation_hidden' && router.replace(linkTo('homes', community, poll)),
 );
 
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
+const { hasRole, isChair } = useCommunity();
 const isOpen = computed(() => turnoutQuery.value?.progress.timeline.state === 'open');
-const isChair = computed(() => roles.value.includes('chair'));
 /** Canvassers see figures only for their own buildings. */
-const seesOnlyOwnBuildings = computed(
-  () => !roles.value.some((role) => ['chair', 'member', 'supervisor', 'teller'].includes(role)),
-);
+const seesOnlyOwnBuildings = computed(() => !hasRole('chair', 'member', 'supervisor', 'teller'));
 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
@@ -213,8 +210,6 @@ async function refresh(): Promise<void> {
       />
       <RemindDialog
         v-if="stairToRemind"
-        :community="community"
-        :poll="poll"
         :stairs="value.ranked.filter(({ open }) => open.people > 0)"
         :suggested="stairToRemind"
         @close="stairToRemind = undefined"

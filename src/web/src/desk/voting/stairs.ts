@@ -1,19 +1,16 @@
 /** Loads turnout by stairwell. */
-import { asRefused, type Schema } from '../../base/query.ts';
+import type { Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
+import { unlessRefused } from '../parts/unless-refused.ts';
 
 /** Loads turnout sorted by building and stairwell. There are no stairwells before voting opens. */
 export async function readTurnout(community: string, poll: string): Promise<Schema<'Stairs'>> {
-  try {
-    const turnout = await api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', {
-      params: { path: { community, poll } },
-    });
-    turnout.stairs.sort((one, other) =>
-      `${one.building} ${one.stair}`.localeCompare(`${other.building} ${other.stair}`, 'zh', { numeric: true }),
-    );
-    return turnout;
-  } catch (reason) {
-    if (['voters_not_frozen', 'not_open_yet'].includes(asRefused(reason).code)) return { stairs: [] };
-    throw reason;
-  }
+  const params = { path: { community, poll } };
+  const request = api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', { params });
+  const turnout = await unlessRefused(request, 'voters_not_frozen', 'not_open_yet');
+
+  turnout?.stairs.sort((one, other) =>
+    `${one.building} ${one.stair}`.localeCompare(`${other.building} ${other.stair}`, 'zh', { numeric: true }),
+  );
+  return turnout ?? { stairs: [] };
 }

@@ -31,9 +31,7 @@ const { poll, papers, areas, draft, method } = defineProps<{
 }>();
 const emit = defineEmits<{ submitted: []; choose: [method: CountMethod] }>();
 
-const { items } = poll;
-const knownAreas = new Set(areas);
-const entry = useEntry(items, knownAreas, draft, () => method);
+const entry = useEntry(poll.items, new Set(areas), draft, () => method);
 const { position, bundle, step, confirmation } = entry;
 watch(() => method, entry.resume);
 
@@ -116,13 +114,7 @@ function changeWithUndo(change: () => void, message: Bilingual): void {
       @submitted="finishSubmitting"
     />
     <template v-else>
-      <EntryForm
-        :items="items"
-        :areas="knownAreas"
-        :entry="entry"
-        :method="method"
-        @remove="changeWithUndo(entry.removePaper, BUNDLES.removed)"
-      />
+      <EntryForm :entry="entry" :method="method" @remove="changeWithUndo(entry.removePaper, BUNDLES.removed)" />
       <BundlePapers :bundle="bundle" :current="step.kind === 'paper' ? step.index : -1" @open="entry.openPaper" />
     </template>
   </div>

@@ -4,7 +4,6 @@ import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
 import CodeField from '../../../base/CodeField.vue';
 import { t } from '../../../i18n/index.ts';
 import { playVerdict } from '../sound.ts';
-import type { Item } from '../tally.ts';
 import { ALOUD } from './aloud-words.ts';
 import { hasUsedCode, stateOf, type CountMethod } from './bundle.ts';
 import type { Entry } from './entry.ts';
@@ -13,15 +12,10 @@ import { splitLine, writeExample } from './line.ts';
 import PaperEcho from './PaperEcho.vue';
 import { BUNDLES } from './words.ts';
 
-const { items, entry, method } = defineProps<{
-  items: readonly Item[];
-  areas: ReadonlySet<number>;
-  entry: Entry;
-  method: CountMethod;
-}>();
+const { entry, method } = defineProps<{ entry: Entry; method: CountMethod }>();
 defineEmits<{ remove: [] }>();
 
-const { bundle, step, comparison, text, error, justSaved } = entry;
+const { items, areas, bundle, step, comparison, text, error, justSaved } = entry;
 const id = useId();
 const form = useTemplateRef<HTMLFormElement>('form');
 

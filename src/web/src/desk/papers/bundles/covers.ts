@@ -1,5 +1,5 @@
 /** Lets the reader check the typist's stored ballots against the codes that she wrote on the covers. */
-import { computed, ref, shallowRef, type Ref } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import type { Bilingual } from '../../../i18n/text.ts';
 import type { Item } from '../tally.ts';
 import { COVERS } from './aloud-words.ts';
@@ -9,30 +9,14 @@ import type { CountDraft } from './count-draft.ts';
 import { findLineError } from './line.ts';
 import { BUNDLES } from './words.ts';
 
-export interface Covers {
-  /** The index of the first bundle that is not confirmed, or `undefined` once all are. */
-  readonly position: Readonly<Ref<number | undefined>>;
-  readonly confirmedCount: Readonly<Ref<number>>;
-  /** Whether the current bundle's stored ballots are incomplete or unreadable. */
-  readonly isBroken: Readonly<Ref<boolean>>;
-  /** The index of the ballot on the screen, while the reader goes through a bundle whose code does not match. */
-  readonly reviewed: Ref<number | undefined>;
-  readonly text: Ref<string>;
-  readonly error: Readonly<Ref<Bilingual | undefined>>;
-  readonly confirmation: Readonly<Ref<Bilingual | undefined>>;
-  /** Returns whether the typed code matches. */
-  readonly acceptCode: () => boolean;
-  /** Confirms that the ballot on the screen matches the paper. The last one confirms the bundle. */
-  readonly acceptPaper: () => void;
-}
-
 /** `own` is the reader's draft, which remembers what she has confirmed. */
 export function useCovers(
   items: readonly Item[],
   areas: ReadonlySet<number>,
   typed: readonly Bundle[],
   own: CountDraft,
-): Covers {
+) {
+  /** The index of the ballot on the screen, while the reader goes through a bundle whose code does not match. */
   const reviewed = ref<number>();
   const text = ref('');
   const error = shallowRef<Bilingual>();
@@ -48,6 +32,7 @@ export function useCovers(
   const open = computed(() =>
     codes.flatMap((code, index) => (code && code === own.bundles[index]?.confirmedCode ? [] : [index])),
   );
+  /** The index of the first bundle that is not confirmed, or `undefined` once all are. */
   const position = computed(() => open.value[0]);
   const current = computed(() => {
     const index = position.value ?? -1;
@@ -74,6 +59,7 @@ export function useCovers(
     return found.kind === 'miscopied' ? BUNDLES.miscopied : undefined;
   }
 
+  /** Returns whether the typed code matches. */
   function acceptCode(): boolean {
     if (!current.value) return false;
 
@@ -85,6 +71,7 @@ export function useCovers(
     return true;
   }
 
+  /** Confirms that the ballot on the screen matches the paper. The last one confirms the bundle. */
   function acceptPaper(): void {
     if (!current.value || reviewed.value === undefined) return;
 
@@ -95,6 +82,7 @@ export function useCovers(
   return {
     position,
     confirmedCount: computed(() => codes.length - open.value.length),
+    /** Whether the current bundle's stored ballots are incomplete or unreadable. */
     isBroken: computed(() => position.value !== undefined && !current.value),
     reviewed,
     text,

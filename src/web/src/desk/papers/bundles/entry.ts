@@ -1,10 +1,10 @@
 /** Leads a teller through the bundles. Every step ends with Enter, so the hands stay on the keyboard. */
-import { computed, ref, shallowRef, watch, type Ref } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { Bilingual } from '../../../i18n/text.ts';
 import type { Item, Paper } from '../tally.ts';
 import { ALOUD } from './aloud-words.ts';
 import { insertGap, needsWork, removePaper, withPapers, type Bundle, type CountMethod } from './bundle.ts';
-import { compareCodes, readCheckCode, type Comparison } from './check-code.ts';
+import { compareCodes, readCheckCode } from './check-code.ts';
 import type { CountDraft } from './count-draft.ts';
 import { findLineError, splitLine } from './line.ts';
 import { BUNDLES, LINE } from './words.ts';
@@ -13,43 +13,22 @@ import { BUNDLES, LINE } from './words.ts';
 export type Step =
   { readonly kind: 'paper'; readonly index: number } | { readonly kind: 'compare' | 'write' | 'submit' };
 
-export interface Entry {
-  /** The index of the current bundle. It equals the number of bundles at the last step. */
-  readonly position: Readonly<Ref<number>>;
-  readonly bundle: Readonly<Ref<Bundle>>;
-  readonly step: Readonly<Ref<Step>>;
-  readonly comparison: Readonly<Ref<Comparison | undefined>>;
-  readonly text: Ref<string>;
-  readonly error: Ref<Bilingual | undefined>;
-  /** Confirms that the previous bundle is done. */
-  readonly confirmation: Readonly<Ref<Bilingual | undefined>>;
-  /** The index of the ballot that Enter has just saved. */
-  readonly justSaved: Readonly<Ref<number | undefined>>;
-  /** These five first save the line in the field. If it cannot be saved, they stay on it. */
-  readonly openBundle: (index: number) => void;
-  readonly openPaper: (index: number) => void;
-  readonly movePaper: (offset: number) => void;
-  readonly insertPaper: () => void;
-  readonly resume: () => void;
-  readonly removePaper: () => void;
-  readonly clearBundle: () => void;
-  /** Drops whatever was typed since the step began. */
-  readonly discard: () => void;
-  /** Handles the Enter key. Returns false if the teller needs to look at the screen. */
-  readonly accept: () => boolean;
-}
+export type Entry = ReturnType<typeof useEntry>;
 
 export function useEntry(
   items: readonly Item[],
   areas: ReadonlySet<number>,
   draft: CountDraft,
   getMethod: () => CountMethod,
-): Entry {
+) {
+  /** The index of the current bundle. It equals the number of bundles at the last step. */
   const position = ref(0);
   const step = shallowRef<Step>({ kind: 'submit' });
   const text = ref('');
   const error = shallowRef<Bilingual>();
+  /** Confirms that the previous bundle is done. */
   const confirmation = shallowRef<Bilingual>();
+  /** The index of the ballot that Enter has just saved. */
   const justSaved = ref<number>();
   /** What was stored for the current step when it began. */
   let shownLine = '';
@@ -147,6 +126,7 @@ export function useEntry(
     return true;
   }
 
+  /** Makes a move that first saves the line in the field. If that cannot be saved, the move stays on it. */
   function afterSaving<Args extends unknown[]>(move: (...args: Args) => void): (...args: Args) => void {
     return (...args) => {
       if (saveField()) move(...args);
@@ -245,6 +225,7 @@ export function useEntry(
     return true;
   }
 
+  /** Handles the Enter key. Returns false if the teller needs to look at the screen. */
   function accept(): boolean {
     followOtherTab();
     if (step.value.kind === 'paper') return acceptPaper(step.value.index);
@@ -253,6 +234,8 @@ export function useEntry(
 
   showNextBundle();
   return {
+    items,
+    areas,
     position,
     bundle,
     step,
@@ -268,6 +251,7 @@ export function useEntry(
     resume: afterSaving(() => showNextBundle()),
     removePaper: () => shiftPapers(removePaper),
     clearBundle,
+    /** Drops whatever was typed since the step began. */
     discard: () => show(step.value),
     accept,
   };
