@@ -11,12 +11,7 @@ import { usePlace } from '../work.ts';
 import './annexes.css';
 import { MAX_TITLE, saveAnnex, uploadAnnex } from './annexes.ts';
 
-const {
-  label = '',
-  hint = '',
-  warning = '',
-  wrong,
-} = defineProps<{
+const { wrong } = defineProps<{
   /** Defaults to "Attachments". */
   label?: string;
   /** Describes which files to attach. */

@@ -9,13 +9,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { readAmount, readBalance, writeAmount } from './amount.ts';
 
-const {
-  label,
-  wrong = '',
-  hint = '',
-  balance = false,
-  signed = false,
-} = defineProps<{
+const { balance, signed } = defineProps<{
   label: string;
   wrong?: string | undefined;
   hint?: string;
@@ -62,7 +56,7 @@ watchPostEffect(() =>
     ref="field"
     v-model="text"
     :label="label"
-    :hint="`${preview}\u2003${hint}`.trim()"
+    :hint="`${preview}\u2003${hint ?? ''}`.trim()"
     :wrong="errorMessage || wrong"
     :most="40"
     :optional="!balance"

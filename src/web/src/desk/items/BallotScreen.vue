@@ -12,26 +12,22 @@ import { answerSaid } from '../../vote/asks.ts';
 import { TEXTS as ITEM } from '../../vote/parts/item-words.ts';
 import { W as VOTE_TEXTS } from '../../vote/words.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { api } from '../client.ts';
 import { TEXTS as SCOPE } from '../scope/words.ts';
 import { linkTo } from '../link.ts';
 import './items.css';
 import { OFFER_TEXTS } from './offer-words.ts';
 import OffersPart from './OffersPart.vue';
+import { readPollRules } from './poll.ts';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const params = { path: { community, poll } };
 const ballotQuery = useQuery(async () => {
-  const [pollDetails, { rules }] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
-    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
-  ]);
+  const { own, rules } = await readPollRules({ community, poll });
 
   const revoteRule = rules.find(({ key }) => key === 'revote')?.value;
   return {
-    pollDetails,
-    questions: pollDetails.items.flatMap(toBallotPages),
+    pollDetails: own.value,
+    questions: own.value.items.flatMap(toBallotPages),
     final: VOTE_TEXTS.final[revoteRule === 'once' || revoteRule === 'until_close' ? revoteRule : 'no'],
   };
 });
@@ -54,19 +50,10 @@ function toBallotPages(item: Schema<'PollItem'>): BallotPage[] {
   if (item.type !== 'committee') return [{ title, text, candidates: [], most: 0, waits: false, item }];
 
   const { candidates } = item;
-  if (item.vote === 'up_to_seats')
-    return [
-      {
-        title,
-        text,
-        candidates,
-        most: Math.min(item.seats, candidates.length || item.seats),
-        waits: candidates.length === 0,
-      },
-    ];
+  const page = { title, text, candidates, most: 0, waits: candidates.length === 0 };
+  if (item.vote === 'up_to_seats') return [{ ...page, most: Math.min(item.seats, candidates.length || item.seats) }];
 
-  if (candidates.length === 0) return [{ title, text, candidates, most: 0, waits: true }];
-  return candidates.map((candidate) => ({ title, text, candidates: [candidate], most: 0, waits: false }));
+  return page.waits ? [page] : candidates.map((candidate) => ({ ...page, candidates: [candidate] }));
 }
 
 const ANSWERS = [chineseOnly('同意'), chineseOnly('反对'), chineseOnly('弃权')].map((answer) => answerSaid(answer));

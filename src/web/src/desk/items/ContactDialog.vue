@@ -4,18 +4,15 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, versioned, type Versioned } from '../client.ts';
-import { useDraft } from '../draft.ts';
+import { api, type Versioned } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
 import { DESK_TEXTS } from '../words.ts';
 import { checkMobile } from './contact.ts';
+import { usePollEdition } from './poll.ts';
 import { TEXTS } from './words.ts';
 
-const { community, poll, own } = defineProps<{ community: string; poll: string; own: Versioned<Schema<'Poll'>> }>();
-defineEmits<{ close: []; done: [] }>();
-const path = { community, poll };
+const { own } = defineProps<{ own: Versioned<Schema<'Poll'>> }>();
 
 /** Converts the contact to form fields, with one line per ballot box. */
 function fieldsOf({ contact }: Schema<'Poll'>) {
@@ -23,18 +20,10 @@ function fieldsOf({ contact }: Schema<'Poll'>) {
   return { name, phone, place, hours, boxes: boxes.join('\n') };
 }
 type Fields = ReturnType<typeof fieldsOf>;
-const toVersionedFields = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<Fields> => ({
-  value: fieldsOf(value),
-  version,
-});
 const listLines = ({ name, phone, place, hours, boxes }: Fields): string[] =>
   [name, phone, place, hours, boxes && t(TEXTS.boxesSaid) + boxes].filter(Boolean);
 
-const initialFields = fieldsOf(own.value);
-const draft = useDraft(`poll/${poll}/contact`, { ...initialFields, from: sourceOf(initialFields) });
-const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
-  toVersionedFields(await versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
-);
+const { draft, theirs, save, take } = usePollEdition('contact', own, fieldsOf);
 
 async function saveContact(): Promise<void> {
   const { name, phone, place, hours, boxes } = draft.fields;
@@ -52,13 +41,7 @@ async function saveContact(): Promise<void> {
     boxes: lines,
   };
 
-  await save(async (version) => {
-    await api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
-      params: { path, header: { 'If-Match': version } },
-      body,
-    });
-    return undefined;
-  });
+  await save((params) => api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', { params, body }));
 
   draft.clear();
 }
@@ -71,8 +54,6 @@ async function saveContact(): Promise<void> {
     :submit="saveContact"
     :button="t(DESK_TEXTS.save)"
     custom-problem
-    @done="$emit('done')"
-    @close="$emit('close')"
   >
     <StaleNote v-if="theirs" :theirs="listLines(theirs)" :mine="listLines(draft.fields)" @take="take" />
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />

@@ -6,43 +6,26 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, versioned, type Versioned } from '../client.ts';
-import { useDraft } from '../draft.ts';
+import { api, type Versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { listPollLines } from './difference.ts';
+import { usePollEdition } from './poll.ts';
 import PollForm from './PollForm.vue';
-import { bodyOf, textOf, type PollText } from './questions.ts';
+import { bodyOf, textOf } from './questions.ts';
 import type { CommitteeLimits } from './rules.ts';
 import { COMMITTEE } from './subjects.ts';
 import { describeSeatChange, describeSeatCounts, TEXTS } from './words.ts';
 
-const { community, poll, own } = defineProps<{
-  community: string;
-  poll: string;
-  own: Versioned<Schema<'Poll'>>;
-  limits: CommitteeLimits;
-}>();
+const { own } = defineProps<{ own: Versioned<Schema<'Poll'>>; limits: CommitteeLimits }>();
 const router = useRouter();
-const path = { community, poll };
-const itemsLink = linkTo('items', community, poll);
+const itemsLink = linkTo('items', own.value.community, own.value.id);
 
-const toVersionedText = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<PollText> => ({
-  value: textOf(value),
-  version,
-});
 const initialText = textOf(own.value);
-const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, {
-  ...initialText,
-  from: sourceOf(initialText),
-});
-const { theirs, save, take } = useEdition(toVersionedText(own), draft.fields, async () =>
-  toVersionedText(await versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
-);
+const { draft, theirs, save, take } = usePollEdition('items', own, textOf);
 const { sending, problem, wrong, send } = useForm();
 
 /** Describes the seats that were announced when nominations opened, if the user has changed them. */
@@ -66,13 +49,7 @@ async function leave(): Promise<void> {
 const saveChanges = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields);
-    await save(async (version) => {
-      await api.PUT('/api/v1/communities/{community}/polls/{poll}', {
-        params: { path, header: { 'If-Match': version } },
-        body,
-      });
-      return undefined;
-    });
+    await save((params) => api.PUT('/api/v1/communities/{community}/polls/{poll}', { params, body }));
 
     await loadWork();
     await leave();

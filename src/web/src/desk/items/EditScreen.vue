@@ -3,20 +3,15 @@
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, versioned } from '../client.ts';
 import { findPlace, loadPlaces } from '../office/places.ts';
 import EditForm from './EditForm.vue';
+import { readPollRules } from './poll.ts';
 import { readCommitteeLimits } from './rules.ts';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const params = { path: { community, poll } };
 const pollQuery = useQuery(async () => {
-  const [own, { id, rules }, places] = await Promise.all([
-    versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
-    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
-    loadPlaces(),
-  ]);
+  const [{ own, id, rules }, places] = await Promise.all([readPollRules({ community, poll }), loadPlaces()]);
   return { own, limits: readCommitteeLimits(rules, findPlace(places, id)) };
 });
 </script>
@@ -24,6 +19,6 @@ const pollQuery = useQuery(async () => {
 <template>
   <h1>{{ t(TEXTS.editHeading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="pollQuery">
-    <EditForm :community="community" :poll="poll" :own="value.own" :limits="value.limits" />
+    <EditForm :own="value.own" :limits="value.limits" />
   </AskedPart>
 </template>

@@ -9,10 +9,11 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { withRelay } from '../../base/relay.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
-import { t } from '../../i18n/index.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { describePrintedCopies } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { api, versioned } from '../client.ts';
+import { api } from '../client.ts';
+import { useCommunity } from '../parts/place.ts';
 import { hasParts } from '../scope/scope.ts';
 import SharesCard from '../scope/SharesCard.vue';
 import { TEXTS as SCOPE } from '../scope/words.ts';
@@ -22,7 +23,6 @@ import { describeUnfilledGaps, TEXTS as NEXT } from '../next-vote/words.ts';
 import PageActions from '../parts/PageActions.vue';
 import NextTaskLink from '../today/NextTaskLink.vue';
 import { tell } from '../told.ts';
-import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import { COLON } from '../words.ts';
 import ContactDialog from './ContactDialog.vue';
 import './items.css';
@@ -30,6 +30,7 @@ import { isModel } from './models.ts';
 import { OFFER_TEXTS } from './offer-words.ts';
 import { lacksOffers, MIN_OFFERS } from './offers.ts';
 import OffersPart from './OffersPart.vue';
+import { readPollRules } from './poll.ts';
 import { summaryOf } from './rules.ts';
 import { describeItemMajority } from './subjects.ts';
 import VotingMethodCard from './VotingMethodCard.vue';
@@ -37,13 +38,11 @@ import { describeSeatCounts, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
-const canEdit = computed(() => isInGroup(context.community.value));
+const { hasRole, isChair, isEditor } = useCommunity();
 
 /** Loads warnings about unpublished candidates while nominations are open and there is still time to act. */
 async function loadCandidateWarnings({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {
-  if (state !== 'nominating' || !(canEdit.value || roles.value.includes('supervisor'))) return [];
+  if (state !== 'nominating' || !hasRole('chair', 'member', 'supervisor')) return [];
 
   const { groups, warnings } = await api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params });
   return groups.length > 0 ? warnings : [];
@@ -53,7 +52,7 @@ async function loadCandidateWarnings({ state }: Schema<'Poll'>): Promise<readonl
 async function needsScopeWarning({ state, extent, items }: Schema<'Poll'>): Promise<boolean> {
   if (state !== 'draft' || extent || !items.some((item) => item.type !== 'committee' && isShared(item.subject)))
     return false;
-  if (!canEdit.value && !roles.value.includes('supervisor')) return false;
+  if (!hasRole('chair', 'member', 'supervisor')) return false;
 
   return hasParts(
     (await api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } })).items,
@@ -61,10 +60,7 @@ async function needsScopeWarning({ state, extent, items }: Schema<'Poll'>): Prom
 }
 
 const screenQuery = useQuery(async () => {
-  const [own, { rules }] = await Promise.all([
-    versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
-    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
-  ]);
+  const { own, rules } = await readPollRules(params.path);
   return {
     own,
     rules,
@@ -79,10 +75,15 @@ const changeable = computed(() =>
   ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(screenQuery.value?.own.value.state ?? ''),
 );
 const canEditContact = computed(
-  () => canEdit.value && !['final', 'filed', 'cancelled'].includes(screenQuery.value?.own.value.state ?? ''),
+  () => isEditor.value && !['final', 'filed', 'cancelled'].includes(screenQuery.value?.own.value.state ?? ''),
 );
 const isTextMissing = (item: Schema<'PollItem'>): boolean => item.type === 'matter' && item.text === '';
 const isIncomplete = (own: Schema<'Poll'>): boolean => hasGap(own) || lacksOffers(own) || own.items.some(isTextMissing);
+
+function explainEditing({ state, follows }: Schema<'Poll'>): Bilingual {
+  if (changeable.value) return follows ? OFFER_TEXTS.fixed : TEXTS.changeable;
+  return state === 'cancelled' ? TEXTS.cancelled : TEXTS.fixed;
+}
 
 const isContactDialogOpen = ref(false);
 async function onContactSaved(): Promise<void> {
@@ -96,17 +97,7 @@ async function onContactSaved(): Promise<void> {
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="screenQuery">
     <p class="soft">
-      {{
-        t(
-          changeable
-            ? own.value.follows
-              ? OFFER_TEXTS.fixed
-              : TEXTS.changeable
-            : own.value.state === 'cancelled'
-              ? TEXTS.cancelled
-              : TEXTS.fixed,
-        )
-      }}
+      {{ t(explainEditing(own.value)) }}
     </p>
     <p v-if="hasGap(own.value)" class="panel warn">
       {{ t(NEXT.unfilled) }}
@@ -117,7 +108,7 @@ async function onContactSaved(): Promise<void> {
       <p v-if="warning.code === 'unreachable' && changeable">{{ t(TEXTS.unreachable) }}</p>
     </div>
 
-    <VotingMethodCard v-if="hasLimitedVotingMethods" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
+    <VotingMethodCard v-if="hasLimitedVotingMethods" :poll="own" :may-edit="isEditor" @changed="screenQuery.again()" />
     <div class="grid items">
       <section class="card">
         <h2>{{ t(TEXTS.asked) }}</h2>
@@ -158,7 +149,7 @@ async function onContactSaved(): Promise<void> {
         <p v-if="canEditContact && listAnnexes(own.value).length > 0" class="panel">
           {{ t(describePrintedCopies(own.value.contact?.place)) }}
         </p>
-        <RouterLink v-if="canEdit && changeable" class="button" :to="linkTo('items/edit', community, poll)">
+        <RouterLink v-if="isEditor && changeable" class="button" :to="linkTo('items/edit', community, poll)">
           {{ t(own.value.follows ? OFFER_TEXTS.editName : TEXTS.edit) }}
         </RouterLink>
         <RouterLink class="button" :to="linkTo('items/ballot', community, poll)">{{ t(TEXTS.ballot) }}</RouterLink>
@@ -206,27 +197,20 @@ async function onContactSaved(): Promise<void> {
           </li>
         </ul>
         <RouterLink class="button" :to="linkTo('rules', community, poll)">
-          {{ t(roles.includes('chair') && own.value.state === 'draft' ? TEXTS.rulesAll : TEXTS.rulesSee) }}
+          {{ t(isChair && own.value.state === 'draft' ? TEXTS.rulesAll : TEXTS.rulesSee) }}
         </RouterLink>
       </section>
     </div>
 
-    <VotingMethodCard v-if="!hasLimitedVotingMethods" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
+    <VotingMethodCard v-if="!hasLimitedVotingMethods" :poll="own" :may-edit="isEditor" @changed="screenQuery.again()" />
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
-    <PageActions v-if="canEdit && changeable">
+    <PageActions v-if="isEditor && changeable">
       <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">
         {{ t(TEXTS.finish) }}
       </RouterLink>
       <NextTaskLink v-else-if="own.value.contact" :poll="poll" />
     </PageActions>
-    <ContactDialog
-      v-if="isContactDialogOpen"
-      :community="community"
-      :poll="poll"
-      :own="own"
-      @close="isContactDialogOpen = false"
-      @done="onContactSaved"
-    />
+    <ContactDialog v-if="isContactDialogOpen" :own="own" @close="isContactDialogOpen = false" @done="onContactSaved" />
   </AskedPart>
 </template>

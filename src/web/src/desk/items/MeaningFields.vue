@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Asks what a question about the property company decides, or how a cost is divided. */
-import { computed } from 'vue';
 import { isShared } from '../../base/money.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import SelectField from '../../base/parts/SelectField.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { COMPANY_DECISIONS, SHARE_BASES, type CompanyDecision, type ShareBasis } from './meaning.ts';
@@ -27,8 +27,6 @@ const { subject, wrong } = defineProps<{
 }>();
 const decision = defineModel<CompanyDecision>('decision', { required: true });
 const basis = defineModel<ShareBasis>('basis', { required: true });
-
-const bases = computed(() => (['area', 'agreement'] as const).map((value) => ({ value, name: t(SHARE_BASES[value]) })));
 </script>
 
 <template>
@@ -45,7 +43,7 @@ const bases = computed(() => (['area', 'agreement'] as const).map((value) => ({ 
       v-model="basis"
       class="inline"
       :label="t(TEXTS.basis)"
-      :choices="bases"
+      :choices="toChoices(SHARE_BASES)"
       :wrong="wrong('meaning/share_basis')"
     />
     <p v-if="basis === 'agreement'" class="panel">{{ t(TEXTS.agreementHint) }}</p>

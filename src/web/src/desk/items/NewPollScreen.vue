@@ -117,17 +117,9 @@ function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'
 }
 
 function startDraft(defaultConvener: Convener, text: Partial<NewPollDraft> = {}): void {
-  Object.assign(
-    draft.fields,
-    {
-      convener:
-        history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : defaultConvener),
-    },
-    text,
-    {
-      begun: true,
-    },
-  );
+  const { handover, hasCommittee } = history.value ?? {};
+  const convener = handover?.convener ?? (hasCommittee ? 'owners_committee' : defaultConvener);
+  Object.assign(draft.fields, { convener, ...text, begun: true });
 }
 
 const followUp = takeFollowUp('poll');

@@ -1,30 +1,24 @@
 <script setup lang="ts">
 /** Edits the value of a rule and records the basis for the change. */
 import { computed, reactive, ref, useId } from 'vue';
-import type { Form } from '../../base/form.ts';
 import { KNOWN, sourceSaid } from '../../base/known-rules.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { KEYS } from '../../public/items/words.ts';
 import type { Place } from '../office/places.ts';
-import DialogFrame from '../parts/DialogFrame.vue';
-import FormActions from '../parts/FormActions.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { COLON, DESK_TEXTS } from '../words.ts';
-import { describeRuleValue } from './rules.ts';
+import { describeRuleValue, nameRule } from './rules.ts';
 import { describeLegalLeeway, listValues, NUMBERS, ID_METHODS, PROXIES, SEATS } from './variants.ts';
 
-const { rule, place, form } = defineProps<{
+const { rule, place, save } = defineProps<{
   rule: Schema<'Rule'>;
   place: Place | undefined;
-  /** The state of the parent's save request, so that errors can be shown in this dialog. */
-  form: Form;
+  save: (variant: Schema<'Variant'>) => Promise<void>;
 }>();
-const emit = defineEmits<{ close: []; save: [Schema<'Variant'>] }>();
 const id = useId();
 const { value, key } = rule;
 
@@ -55,14 +49,11 @@ const result = computed((): unknown => {
 const basis = ref<Schema<'VariantBasis'> | ''>('');
 const source = ref('');
 const isMethodMissing = ref(false);
-function save(): void {
+async function submit(): Promise<void> {
   isMethodMissing.value = Array.isArray(value) && proofs.value.length === 0;
   if (basis.value && !isMethodMissing.value)
-    emit('save', { key, value: result.value, basis: basis.value, source: source.value.trim() });
+    await save({ key, value: result.value, basis: basis.value, source: source.value.trim() });
 }
-
-/** The API reports an error for each part of the rule, but the dialog shows them as one message. */
-const errorMessage = computed(() => Object.values(form.wrong).join(' '));
 
 const TEXTS = {
   now: bilingual('现在：', 'Current value: '),
@@ -85,73 +76,70 @@ const TEXTS = {
 </script>
 
 <template>
-  <DialogFrame :heading="t(KEYS[key] ?? bilingual(key, key))" @close="$emit('close')">
-    <form @submit.prevent="save">
-      <FormProblem :problem="form.problem.value" />
-      <p v-if="errorMessage" class="complaint">✗ {{ errorMessage }}</p>
-      <p>
-        {{ t(TEXTS.now) }}<strong>{{ t(describeRuleValue(key, value)) }}</strong>
-      </p>
-      <p v-if="legalLeeway" class="panel">
-        {{ t(legalLeeway) }}{{ t(COLON) }}<span lang="zh-CN">{{ t(sourceSaid(rule)) }}</span>
-      </p>
-      <p v-else-if="localPractice" class="soft">
-        {{ t(TEXTS.known) }}{{ t(localPractice) }}
-      </p>
+  <FormDialog v-slot="{ wrong }" :heading="t(nameRule(key))" :button="t(DESK_TEXTS.save)" :submit="submit">
+    <!-- The API reports an error for each part of the rule, but the dialog shows them as one message. -->
+    <p v-if="Object.keys(wrong).length > 0" class="complaint">✗ {{ Object.values(wrong).join(' ') }}</p>
+    <p>
+      {{ t(TEXTS.now) }}<strong>{{ t(describeRuleValue(key, value)) }}</strong>
+    </p>
+    <p v-if="legalLeeway" class="panel">
+      {{ t(legalLeeway) }}{{ t(COLON) }}<span lang="zh-CN">{{ t(sourceSaid(rule)) }}</span>
+    </p>
+    <p v-else-if="localPractice" class="soft">
+      {{ t(TEXTS.known) }}{{ t(localPractice) }}
+    </p>
 
-      <fieldset v-if="choices" class="field">
-        <legend class="unseen">{{ t(KEYS[key] ?? bilingual(key, key)) }}</legend>
-        <label v-for="[ option, explanation ] in choices" :key="option" class="choice explained">
-          <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="option" />
-          <span>
-            {{ t(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option)) }}<br />
-            <small>{{ t(explanation) }}</small>
-          </span>
-        </label>
-      </fieldset>
-      <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: isMethodMissing }">
-        <legend>{{ t(TEXTS.proofs) }}</legend>
-        <label v-for="proof in ID_METHODS" :key="proof" class="tick">
-          <input v-model="proofs" type="checkbox" :value="proof" />{{ t(describeRuleValue(key, proof)) }}
-        </label>
-        <p v-if="isMethodMissing" class="complaint">✗ {{ t(TEXTS.oneProof) }}</p>
-      </fieldset>
-      <div v-else-if="typeof value === 'number'" class="field">
-        <label :for="`${id}-single`">{{ t(PROXIES.name) }}</label>
+    <fieldset v-if="choices" class="field">
+      <legend class="unseen">{{ t(nameRule(key)) }}</legend>
+      <label v-for="[ option, explanation ] in choices" :key="option" class="choice explained">
+        <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="option" />
+        <span>
+          {{ t(describeRuleValue(key, option === 'true' ? true : option === 'false' ? false : option)) }}<br />
+          <small>{{ t(explanation) }}</small>
+        </span>
+      </label>
+    </fieldset>
+    <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: isMethodMissing }">
+      <legend>{{ t(TEXTS.proofs) }}</legend>
+      <label v-for="proof in ID_METHODS" :key="proof" class="tick">
+        <input v-model="proofs" type="checkbox" :value="proof" />{{ t(describeRuleValue(key, proof)) }}
+      </label>
+      <p v-if="isMethodMissing" class="complaint">✗ {{ t(TEXTS.oneProof) }}</p>
+    </fieldset>
+    <div v-else-if="typeof value === 'number'" class="field">
+      <label :for="`${id}-single`">{{ t(PROXIES.name) }}</label>
+      <input
+        :id="`${id}-single`"
+        v-model.number="numericValue"
+        type="number"
+        required
+        :min="PROXIES.least"
+        :max="PROXIES.most"
+      />
+    </div>
+    <div v-else class="numbers">
+      <div v-for="name in numbers" :key="name" class="field">
+        <label :for="`${id}-${name}`">{{ t(limits(name).name) }}</label>
         <input
-          :id="`${id}-single`"
-          v-model.number="numericValue"
+          :id="`${id}-${name}`"
+          v-model.number="parts[name]"
           type="number"
           required
-          :min="PROXIES.least"
-          :max="PROXIES.most"
+          :min="limits(name).least"
+          :max="limits(name).most"
+          :step="limits(name).step ?? 1"
         />
       </div>
-      <div v-else class="numbers">
-        <div v-for="name in numbers" :key="name" class="field">
-          <label :for="`${id}-${name}`">{{ t(limits(name).name) }}</label>
-          <input
-            :id="`${id}-${name}`"
-            v-model.number="parts[name]"
-            type="number"
-            required
-            :min="limits(name).least"
-            :max="limits(name).most"
-            :step="limits(name).step ?? 1"
-          />
-        </div>
-        <SelectField v-if="'unit' in parts" v-model="parts['unit']" :label="t(TEXTS.unit)">
-          <option value="days">{{ t(TEXTS.days) }}</option>
-          <option value="working_days">{{ t(TEXTS.working) }}</option>
-        </SelectField>
-        <label v-if="'elections' in parts" class="tick">
-          <input v-model="parts['elections']" type="checkbox" />{{ t(TEXTS.elections) }}
-        </label>
-      </div>
+      <SelectField v-if="'unit' in parts" v-model="parts['unit']" :label="t(TEXTS.unit)">
+        <option value="days">{{ t(TEXTS.days) }}</option>
+        <option value="working_days">{{ t(TEXTS.working) }}</option>
+      </SelectField>
+      <label v-if="'elections' in parts" class="tick">
+        <input v-model="parts['elections']" type="checkbox" />{{ t(TEXTS.elections) }}
+      </label>
+    </div>
 
-      <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="toChoices({ S: TEXTS.text, A: TEXTS.agreed })" />
-      <TextField v-model="source" :label="t(TEXTS.source)" :hint="t(TEXTS.sourceHint)" :lines="2" :most="500" />
-      <FormActions :label="t(DESK_TEXTS.save)" :disabled="form.sending.value" @cancel="$emit('close')" />
-    </form>
-  </DialogFrame>
+    <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="toChoices({ S: TEXTS.text, A: TEXTS.agreed })" />
+    <TextField v-model="source" :label="t(TEXTS.source)" :hint="t(TEXTS.sourceHint)" :lines="2" :most="500" />
+  </FormDialog>
 </template>

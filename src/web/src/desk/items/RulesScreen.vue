@@ -4,23 +4,23 @@
  * published.
  */
 import { computed, shallowRef } from 'vue';
-import { useForm } from '../../base/form.ts';
 import { sourceSaid } from '../../base/known-rules.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { ELECTION_KEYS, KEYS } from '../../public/items/words.ts';
-import { api, versioned } from '../client.ts';
+import { ELECTION_KEYS } from '../../public/items/words.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import CommunityRulesCard from '../next-vote/CommunityRulesCard.vue';
 import { findPlace, loadPlaces } from '../office/places.ts';
+import { useCommunity } from '../parts/place.ts';
 import { tell } from '../told.ts';
-import { rolesIn, usePlace } from '../work.ts';
 import { COLON } from '../words.ts';
 import './items.css';
+import { readPollRules } from './poll.ts';
 import RuleDialog from './RuleDialog.vue';
-import { countAssumedRules, summaryOf, describeRuleValue } from './rules.ts';
+import { countAssumedRules, describeRuleValue, nameRule, summaryOf } from './rules.ts';
 import { COMMON_RULES, describeLegalLeeway, listValues } from './variants.ts';
 import { TEXTS as ITEMS } from './words.ts';
 
@@ -28,28 +28,17 @@ type Rule = Schema<'Rule'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const context = usePlace();
+const { isChair } = useCommunity();
 const rulesQuery = useQuery(async () => {
-  const [versionedPoll, { id, name, rules }, places] = await Promise.all([
-    versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
-    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } }),
-    loadPlaces(),
-  ]);
-  return {
-    version: versionedPoll.version,
-    state: versionedPoll.value.state,
-    extent: versionedPoll.value.extent,
-    name,
-    rules,
-    place: findPlace(places, id),
-    election: versionedPoll.value.items.find((item) => item.type === 'committee'),
-  };
+  const [{ own, id, name, rules }, places] = await Promise.all([readPollRules(path), loadPlaces()]);
+  const { state, extent, items } = own.value;
+  const election = items.find((item) => item.type === 'committee');
+
+  return { version: own.version, state, extent, name, rules, place: findPlace(places, id), election };
 });
 const place = computed(() => rulesQuery.value?.place);
 
-const canEdit = computed(
-  () => rulesQuery.value?.state === 'draft' && rolesIn(context.community.value).includes('chair'),
-);
+const canEdit = computed(() => rulesQuery.value?.state === 'draft' && isChair.value);
 const mayChange = ({ key, basis, value }: Rule): boolean =>
   canEdit.value &&
   (basis !== 'L' || describeLegalLeeway({ key, value }, place.value) !== undefined) &&
@@ -66,7 +55,6 @@ const selectOtherRules = (rules: readonly Rule[]): Rule[] =>
   rules.filter((rule) => !shownKeys.value.includes(rule.key));
 
 const editedRule = shallowRef<Rule>();
-const form = useForm();
 
 /** The API replaces all custom rules at once, so unchanged ones must be sent too. */
 const listChoices = (rules: readonly Rule[]): Schema<'Variant'>[] =>
@@ -81,13 +69,12 @@ const saveRules = async (rules: readonly Rule[]): Promise<void> => {
   await rulesQuery.again();
 };
 
-const save = (chosen: Schema<'Variant'>): Promise<void> =>
-  form.send(async () => {
-    const before = rulesQuery.value?.rules ?? [];
-    await saveRules(before.map((rule) => (rule.key === chosen.key ? chosen : rule)));
-    editedRule.value = undefined;
-    tell(TEXTS.changed, () => saveRules(before));
-  });
+async function save(chosen: Schema<'Variant'>): Promise<void> {
+  const before = rulesQuery.value?.rules ?? [];
+  await saveRules(before.map((rule) => (rule.key === chosen.key ? chosen : rule)));
+  editedRule.value = undefined;
+  tell(TEXTS.changed, () => saveRules(before));
+}
 
 const TEXTS = {
   heading: bilingual('全部规则', 'All rules'),
@@ -149,10 +136,10 @@ const assumptionNote = computed(() => {
         <li v-for="rule in part" :key="rule.key">
           <button v-if="mayChange(rule)" type="button" class="small-button" @click="editedRule = rule">
             {{ t(TEXTS.change) }}<span class="unseen">
-              {{ ' ' }}{{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}
+              {{ ' ' }}{{ t(nameRule(rule.key)) }}
             </span>
           </button>
-          {{ t(KEYS[rule.key] ?? bilingual(rule.key, rule.key)) }}{{ t(COLON) }}<strong>{{ t(describeRuleValue(rule.key, rule.value)) }}</strong>
+          {{ t(nameRule(rule.key)) }}{{ t(COLON) }}<strong>{{ t(describeRuleValue(rule.key, rule.value)) }}</strong>
           <br />
           <span class="tag basis">{{ t(basisOf(rule)) }}</span>
           <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">
@@ -161,19 +148,14 @@ const assumptionNote = computed(() => {
         </li>
       </ul>
     </component>
-    <CommunityRulesCard
-      v-if="rolesIn(context.community.value).includes('chair')"
-      :community="community"
-      :changes="listChoices(rules)"
-    />
+    <CommunityRulesCard v-if="isChair" :community="community" :changes="listChoices(rules)" />
     <RuleDialog
       v-if="editedRule"
       :key="editedRule.key"
       :rule="editedRule"
       :place="place"
-      :form="form"
+      :save="save"
       @close="editedRule = undefined"
-      @save="save"
     />
   </AskedPart>
 </template>

@@ -3,6 +3,7 @@ import { Refused } from '../../base/api.ts';
 import { t } from '../../i18n/index.ts';
 import { isMistypedPhone } from '../../public/objections/phone.ts';
 import { api, versioned } from '../client.ts';
+import type { PollPath } from '../parts/place.ts';
 import { TEXTS } from './words.ts';
 
 export interface Helper {
@@ -15,10 +16,7 @@ export interface Helper {
 export const isPhone = (text: string): boolean => /^[+\s-]*(?:\d[+\s-]*){5,}$/.test(text.normalize('NFKC'));
 
 /** Sets the poll's contact unless it already has one. The ballot box defaults to the contact's location. */
-export async function saveHelper(
-  path: { community: string; poll: string },
-  { name, phone, place }: Helper,
-): Promise<void> {
+export async function saveHelper(path: PollPath, { name, phone, place }: Helper): Promise<void> {
   const { value, version } = await versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } });
   if (value.contact) return;
 

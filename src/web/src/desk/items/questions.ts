@@ -121,16 +121,8 @@ export function textOf(poll: Schema<'Poll'>): PollText {
   };
 }
 
-function itemOf({
-  subject,
-  kind,
-  amount,
-  comparison,
-  scope,
-  seats,
-  alternates,
-  ...question
-}: Question): Schema<'NewItem'> {
+function itemOf(question: Question): Schema<'NewItem'> {
+  const { subject, kind, amount, comparison, scope, seats, alternates } = question;
   const wording = { title: question.title.trim(), text: question.text.trim() };
   if (subject === COMMITTEE) return { type: 'committee', ...wording, scope, seats, alternates };
 

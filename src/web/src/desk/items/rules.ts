@@ -4,11 +4,13 @@ import { extentSaid, type Part } from '../../base/extent.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { valueSaid } from '../../public/items/value.ts';
-import { VALUES } from '../../public/items/words.ts';
+import { KEYS, VALUES } from '../../public/items/words.ts';
 import type { Place } from '../office/places.ts';
 import { METHOD } from './voting-method.ts';
 
 type Rules = readonly Schema<'Rule'>[];
+
+export const nameRule = (key: string): Bilingual => KEYS[key] ?? bilingual(key, key);
 
 export const describeRuleValue = (key: string, value: unknown): Bilingual =>
   (typeof value === 'string' ? VALUES[value] : undefined) ?? valueSaid(key, value);

@@ -3,6 +3,11 @@ import { MAX_SEATS } from '../../audit/outcome/formation.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Place } from '../office/places.ts';
 
+const ALTERNATE_SUCCEEDS = bilingual(
+  '委员中途离任，候补的按名次顶上。',
+  'If a member leaves, the next alternate takes the seat.',
+);
+
 /** Explains the effect of each value on owners, keyed by rule and then by value. */
 const CHOICES: Readonly<Record<string, Readonly<Record<string, Bilingual>>>> = {
   candidate_vote: {
@@ -31,14 +36,8 @@ const CHOICES: Readonly<Record<string, Readonly<Record<string, Bilingual>>>> = {
   },
   alternates: {
     none: bilingual('委员中途离任，就要补选。', 'If a member leaves, there has to be another election.'),
-    half_of_seats: bilingual(
-      '委员中途离任，候补的按名次顶上。',
-      'If a member leaves, the next alternate takes the seat.',
-    ),
-    as_many_as_seats: bilingual(
-      '委员中途离任，候补的按名次顶上。',
-      'If a member leaves, the next alternate takes the seat.',
-    ),
+    half_of_seats: ALTERNATE_SUCCEEDS,
+    as_many_as_seats: ALTERNATE_SUCCEEDS,
   },
   ranking: {
     people_then_area: bilingual(
