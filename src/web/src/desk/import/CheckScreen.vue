@@ -14,12 +14,14 @@ import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
+import { useCommunity } from '../parts/place.ts';
 import { loadQuestions } from '../roll/namesakes/questions.ts';
+import { votingTotals } from '../roll/voters.ts';
 import NextTaskLink from '../today/NextTaskLink.vue';
 import { listSetupTasks } from '../today/tasks.ts';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { loadWork } from '../work.ts';
 import TotalsNote from '../roll/totals/TotalsNote.vue';
 import ColumnsPart from './ColumnsPart.vue';
 import CorrectionsPart from './CorrectionsPart.vue';
@@ -41,8 +43,7 @@ import '../term/verdict.css';
 const { community, import: id } = defineProps<{ community: string; import: string }>();
 const draft = useDraftImport({ community, import: id });
 const { query } = draft;
-const context = usePlace();
-const mayDecide = computed(() => isInGroup(context.community.value));
+const { overview, isEditor: mayDecide } = useCommunity();
 const hasUnknownColumns = computed(() => query.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
 const warnings = computed(() => query.value?.upload.preview?.notes.filter(({ check }) => check) ?? []);
 const showsQuestions = computed(
@@ -63,7 +64,7 @@ async function onApplied(version: Schema<'RollVersion'>): Promise<void> {
   quiet();
   const [namesakes] = await Promise.all([loadQuestions(community).catch(() => undefined), loadWork()]);
 
-  const setupStep = version.number === 1 ? listSetupTasks(context.community.value)[0]?.to : undefined;
+  const setupStep = version.number === 1 ? listSetupTasks(overview.value)[0]?.to : undefined;
   const hasNamesakes = namesakes?.items.some((question) => !question.is_answered);
   const next = hasNamesakes ? linkTo('roll/namesakes', community) : setupStep;
   if (next) {
@@ -82,8 +83,6 @@ const describeUnits = ({ units: found }: Schema<'ImportPreview'>): string =>
   KINDS.filter(([kind]) => found[kind])
     .map(([kind, name]) => `${count(found[kind] ?? 0)} ${t(name)}`)
     .join(t(bilingual('，', ', ')));
-const votingTotals = (roll: Schema<'ImportPreview'> | Schema<'RollVersion'>): Schema<'Weights'> =>
-  roll.parking_counts ? roll.with_parking : roll.without_parking;
 
 const rowCount = computed(() => {
   const { taken: rows = 0, waiting = 0, held = 0 } = query.value?.causes ?? {};
@@ -142,7 +141,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       <WarningsPart v-if="!mayDecide || causes.waiting > 0" :warnings="warnings" />
       <div v-if="showsQuestions" class="grid import-ask">
         <QueuePart :queue="queue" @revise="decisions?.show()"><QuestionsPart :draft="draft" /></QueuePart>
-        <QuestionCard v-if="current" :path="draft.path" :queue="queue" :asked="current" />
+        <QuestionCard v-if="current" :queue="queue" :asked="current" />
         <p v-else class="card" role="status">{{ t(queue.problem.value ?? TEXTS.reading) }}</p>
       </div>
       <section v-else class="card" aria-labelledby="gives">

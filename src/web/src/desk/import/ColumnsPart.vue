@@ -7,10 +7,10 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, versioned } from '../client.ts';
+import { api } from '../client.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import type { DraftImport } from './draft-import.ts';
+import { IMPORT_ROUTE, type DraftImport } from './draft-import.ts';
 import { COLUMNS, TEXTS } from './words.ts';
 
 const { draft, unknown, mayDecide } = defineProps<{
@@ -22,10 +22,7 @@ const { draft, unknown, mayDecide } = defineProps<{
 
 const { path } = draft;
 const open = ref(unknown);
-const sheets = useQuery(
-  async () =>
-    (await api.GET('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path } })).sheets,
-);
+const sheets = useQuery(async () => (await api.GET(`${IMPORT_ROUTE}/columns`, { params: { path } })).sheets);
 
 type Column = Schema<'SampledColumn'>;
 /** Identifies a column by its heading, so that the mapping also fits the next file. Falls back to its letter. */
@@ -59,12 +56,7 @@ const save = (): Promise<void> =>
       if (field !== column.field) columns[nameOf(column)] = field;
     }
 
-    await draft.change((header) =>
-      versioned.PUT('/api/v1/communities/{community}/roll/imports/{import}/columns', {
-        params: { path, header },
-        body: { columns },
-      }),
-    );
+    await draft.change((params) => api.PUT(`${IMPORT_ROUTE}/columns`, { params, body: { columns } }));
 
     await sheets.again();
     open.value = false;

@@ -8,13 +8,13 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import ListTable from '../parts/ListTable.vue';
-import type { ImportPath } from './draft-import.ts';
+import { IMPORT_ROUTE, type ImportPath } from './draft-import.ts';
 import { COLUMNS, REPAIRS, TEXTS } from './words.ts';
 
 const { path, corrected } = defineProps<{ path: ImportPath; corrected: number }>();
 const open = ref(false);
 const loadPage = (cursor: string | undefined) =>
-  api.GET('/api/v1/communities/{community}/roll/imports/{import}/corrections', {
+  api.GET(`${IMPORT_ROUTE}/corrections`, {
     params: { path, query: { names: true, ...(cursor !== undefined && { cursor }) } },
   });
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);

@@ -10,7 +10,7 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { quiet } from '../told.ts';
-import type { DraftImport } from './draft-import.ts';
+import { IMPORT_ROUTE, type DraftImport } from './draft-import.ts';
 import { describeDecidedRows, questionOf } from './causes.ts';
 import { COLUMNS, TEXTS } from './words.ts';
 
@@ -23,7 +23,7 @@ const expandedId = ref('');
 const { sending, problem, send } = useForm();
 
 const page = (of?: string) => (cursor: string | undefined) =>
-  api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
+  api.GET(`${IMPORT_ROUTE}/decisions`, {
     params: {
       path,
       query: { names: true, ...(of !== undefined && { of }), ...(cursor !== undefined && { cursor }) },

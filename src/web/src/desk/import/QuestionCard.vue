@@ -8,8 +8,8 @@ import { asRefused, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useKeys } from '../keys.ts';
-import { nameOf, questionOf, typed } from './causes.ts';
-import type { ImportPath } from './draft-import.ts';
+import { fillQuestion, nameOf, questionOf, typed } from './causes.ts';
+import { IMPORT_ROUTE } from './draft-import.ts';
 import { isMistyped } from './id-number.ts';
 import LeaveOutDialog from './LeaveOutDialog.vue';
 import { listOptions, type Option } from './options.ts';
@@ -17,8 +17,8 @@ import type { AskedQuestion, Queue } from './queue.ts';
 import RowsTable from './RowsTable.vue';
 import { TEXTS } from './words.ts';
 
-const { path, queue, asked } = defineProps<{ path: ImportPath; queue: Queue; asked: AskedQuestion }>();
-const { isBusy, problem } = queue;
+const { queue, asked } = defineProps<{ queue: Queue; asked: AskedQuestion }>();
+const { path, isBusy, problem } = queue;
 const id = useId();
 const form = useTemplateRef<HTMLFormElement>('form');
 const heading = useTemplateRef<HTMLElement>('heading');
@@ -117,10 +117,7 @@ async function loadWholeRow(): Promise<void> {
   const { question } = asked;
   try {
     const body = { table: question.table, line: question.line };
-    const fullRow = await api.POST('/api/v1/communities/{community}/roll/imports/{import}/rows/look', {
-      params: { path },
-      body,
-    });
+    const fullRow = await api.POST(`${IMPORT_ROUTE}/rows/look`, { params: { path }, body });
     if (question === asked.question) cells.value = fullRow.cells;
   } catch (reason) {
     const { message } = asRefused(reason);
@@ -178,7 +175,7 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
     @submit.prevent="submitValues"
   >
     <p class="soft small">{{ subtitle }}</p>
-    <h2 :id="id" ref="heading" tabindex="-1">{{ t(row ? words.question(row) : words.name) }}</h2>
+    <h2 :id="id" ref="heading" tabindex="-1">{{ t(row ? fillQuestion(words.question, row) : words.name) }}</h2>
     <RowsTable :question="asked.question" :column="asked.cause.column" />
     <dl v-if="cells" class="cells">
       <div v-for="cell in cells" :key="cell.letter">

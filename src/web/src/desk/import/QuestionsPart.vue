@@ -7,10 +7,11 @@ import { count } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t } from '../../i18n/index.ts';
+import { api, fileBody } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { tell } from '../told.ts';
-import type { DraftImport } from './draft-import.ts';
-import { sendAnswers, SHEETS } from './files.ts';
+import { IMPORT_ROUTE, type DraftImport } from './draft-import.ts';
+import { SHEETS } from './files.ts';
 import { TEXTS } from './words.ts';
 
 const { draft } = defineProps<{ draft: DraftImport }>();
@@ -33,7 +34,8 @@ async function uploadAnswers(event: Event): Promise<void> {
   if (!file) return;
 
   await send(async () => {
-    const { id: decision, rows, waiting } = await draft.change((header) => sendAnswers(path, file, header));
+    const answers = await draft.change((params) => api.POST(`${IMPORT_ROUTE}/answers`, { params, ...fileBody(file) }));
+    const { id: decision, rows, waiting } = answers;
     const remainingNote =
       waiting > 0
         ? bilingual(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need review`)

@@ -9,11 +9,11 @@ import { toChoices } from '../../base/parts/choices.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, readAll, versioned } from '../client.ts';
+import { api, readAll } from '../client.ts';
 import EffectsNote from '../parts/EffectsNote.vue';
-import { usePlace } from '../work.ts';
+import { useCommunity } from '../parts/place.ts';
 import { describeDecidedRows } from './causes.ts';
-import type { DraftImport } from './draft-import.ts';
+import { IMPORT_ROUTE, type DraftImport } from './draft-import.ts';
 import KeptPart from './KeptPart.vue';
 import { FLAT_STAYS } from './options.ts';
 import WarningsPart from './WarningsPart.vue';
@@ -32,7 +32,7 @@ const { draft, done } = defineProps<{
 
 const { path } = draft;
 const page = (kind?: Kind) => (cursor?: string) =>
-  api.GET('/api/v1/communities/{community}/roll/imports/{import}/changes', {
+  api.GET(`${IMPORT_ROUTE}/changes`, {
     params: {
       path,
       query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
@@ -43,7 +43,7 @@ const changes = useQuery(() => page()());
 /** The decisions that may have removed a flat's only row. */
 const exclusions = useQuery(async () => {
   if (!draft.query.value?.upload.preview?.left_out) return [];
-  const decisions = await readAll('/api/v1/communities/{community}/roll/imports/{import}/decisions', { path });
+  const decisions = await readAll(`${IMPORT_ROUTE}/decisions`, { path });
   return decisions.filter(
     ({ actions, reason = '' }) => actions.some(({ action }) => action === 'leave_out') && !reason.endsWith(FLAT_STAYS),
   );
@@ -69,13 +69,7 @@ const KINDS: readonly (readonly [Kind, Bilingual])[] = [
   ['added', TEXTS.added],
 ];
 const expandedKind = ref<Kind | ''>('');
-const context = usePlace();
-const published = computed(
-  () =>
-    context.community.value?.polls.some((poll) =>
-      ['roll_published', 'nominating', 'candidates_published'].includes(poll.state),
-    ) ?? false,
-);
+const { pollOnDisplay } = useCommunity();
 
 const { sending, problem, wrong, send } = useForm();
 /** Whether the user tried to continue without choosing what happens to the missing flats. */
@@ -95,12 +89,7 @@ const applyImport = (): Promise<void> =>
     };
 
     try {
-      const result = await draft.change((header) =>
-        versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/take', {
-          params: { path, header },
-          body,
-        }),
-      );
+      const result = await draft.change((params) => api.POST(`${IMPORT_ROUTE}/take`, { params, body }));
       done(result.version);
     } catch (reason) {
       // The roll may have changed since the user read it, so reload the figures.
@@ -180,7 +169,7 @@ const labelRemoval = (flats: number): Bilingual =>
         </div>
       </template>
       <EffectsNote v-if="effects" :effects="effects" />
-      <p v-if="published && (diff.items.length > 0 || overwritten.length > 0)" class="panel warn">
+      <p v-if="pollOnDisplay && (diff.items.length > 0 || overwritten.length > 0)" class="panel warn">
         {{ t(TEXTS.published) }}
       </p>
       <p class="soft">{{ t(TEXTS.useRollNote) }}</p>

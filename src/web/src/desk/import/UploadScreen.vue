@@ -4,31 +4,39 @@ import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { useQuery, type RowOf } from '../../base/query.ts';
+import { useQuery } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
-import { t } from '../../i18n/index.ts';
+import { chineseOnly, t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { readAll } from '../client.ts';
+import { api, fileBody, readAll, versioned } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
-import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
-import DiscardDialog from './DiscardDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
+import GroupPostButton from '../parts/GroupPostButton.vue';
+import { useCommunity } from '../parts/place.ts';
+import { loadWork, tasksOf } from '../work.ts';
 import FilePicker from './FilePicker.vue';
-import { fileNames, sendRoll } from './files.ts';
+import { fileNames } from './files.ts';
 import './import.css';
-import InviteOwners from './InviteOwners.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
+const ROUTE = '/api/v1/communities/{community}/roll/imports';
+
 const router = useRouter();
-const context = usePlace();
-const mayDecide = computed(() => isInGroup(context.community.value));
+const { overview, isEditor: mayDecide } = useCommunity();
 const mayInviteOwners = computed(() => {
-  const isRollMissing = tasksOf(context.community.value)?.tasks.some(({ kind }) => kind === 'roll_missing');
-  return isRollMissing && mayDecide.value && hasPublicAddress() && !context.community.value?.rehearsal_of;
+  const isRollMissing = tasksOf(overview.value)?.tasks.some(({ kind }) => kind === 'roll_missing');
+  return isRollMissing && mayDecide.value && hasPublicAddress() && !overview.value?.rehearsal_of;
 });
 
-const imports = useQuery(() => readAll('/api/v1/communities/{community}/roll/imports', { path: { community } }));
+const invitation = {
+  title: chineseOnly('请业主登记'),
+  lines: [chineseOnly('小区正在建业主名册。请准备好身份证，以及房产证或购房合同，用手机登记。')],
+  path: `/e/${community}#/register`,
+};
+
+const imports = useQuery(() => readAll(ROUTE, { path: { community } }));
 const unfinishedImports = computed(() => imports.value?.filter((entry) => entry.state === 'open').reverse() ?? []);
 
 const { sending, problem, key, send } = useForm();
@@ -36,19 +44,27 @@ const name = ref('');
 const upload = (file: File): Promise<void> =>
   send(async () => {
     name.value = file.name;
-    const { value } = await sendRoll(community, file, key([file.name, file.size, file.lastModified]));
-    fileNames.set(value.id, file.name);
+    const header = key([file.name, file.size, file.lastModified]);
+    const { id } = await api.POST(ROUTE, { params: { path: { community }, header }, ...fileBody(file) });
+    fileNames.set(id, file.name);
     void loadWork();
-    await router.push(linkTo(`roll/import/${value.id}`, community));
+    await router.push(linkTo(`roll/import/${id}`, community));
   });
 
 const template = useForm();
 const saveTemplate = (): Promise<void> =>
   template.send(() => saveSheet('/api/v1/roll-template', t(TEXTS.templateName)));
 
-const importToDiscard = ref<RowOf<'/api/v1/communities/{community}/roll/imports'>>();
+const importToDiscard = ref('');
+
+/** Deletes an import, along with its file and all its decisions. */
+async function discard(): Promise<void> {
+  const path = { community, import: importToDiscard.value };
+  const { version } = await versioned.GET(`${ROUTE}/{import}`, { params: { path } });
+  await api.DELETE(`${ROUTE}/{import}`, { params: { path, header: { 'If-Match': version } } });
+}
 async function onDiscarded(): Promise<void> {
-  importToDiscard.value = undefined;
+  importToDiscard.value = '';
   await Promise.all([imports.again(), loadWork()]);
 }
 </script>
@@ -76,7 +92,11 @@ async function onDiscarded(): Promise<void> {
     </p>
     <p v-if="template.problem.value" class="complaint" role="alert">✗ {{ template.problem.value.message }}</p>
   </section>
-  <InviteOwners v-if="mayInviteOwners" :community="community" />
+  <section v-if="mayInviteOwners" class="card">
+    <h2>{{ t(TEXTS.noSheet) }}</h2>
+    <p>{{ t(TEXTS.inviteOwners) }}</p>
+    <GroupPostButton :post="invitation" />
+  </section>
   <AskedPart :asked="imports">
     <section v-if="unfinishedImports.length > 0" class="card">
       <h2>{{ t(TEXTS.unfinished) }}</h2>
@@ -84,7 +104,7 @@ async function onDiscarded(): Promise<void> {
         <li v-for="entry in unfinishedImports" :key="entry.id">
           <RouterLink :to="linkTo(`roll/import/${entry.id}`, community)">{{ t(TEXTS.continueReview) }}</RouterLink>
           <small>{{ t(moment(entry.begun_at)) }} {{ t(TEXTS.uploaded) }}</small>
-          <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry">
+          <button v-if="mayDecide" type="button" class="small-button apart" @click="importToDiscard = entry.id">
             {{ t(TEXTS.discard) }}
           </button>
         </li>
@@ -92,10 +112,15 @@ async function onDiscarded(): Promise<void> {
     </section>
     <p v-else-if="!mayDecide" class="empty">{{ t(TEXTS.noneOpen) }}</p>
   </AskedPart>
-  <DiscardDialog
+  <FormDialog
     v-if="importToDiscard"
-    :path="{ community, import: importToDiscard.id }"
-    @close="importToDiscard = undefined"
+    :heading="t(TEXTS.discardTitle)"
+    :button="t(TEXTS.discard)"
+    danger
+    :submit="discard"
+    @close="importToDiscard = ''"
     @done="onDiscarded"
-  />
+  >
+    <p class="panel warn">{{ t(TEXTS.discardNote) }}</p>
+  </FormDialog>
 </template>

@@ -29,8 +29,8 @@ interface ManualAnswer {
 
 export interface Question {
   readonly name: Bilingual;
-  /** The question about one row. */
-  readonly question: (row: Row) => Bilingual;
+  /** The question about one row, as a template for `fillQuestion`. */
+  readonly question: Bilingual;
   /** An explanation shown with the question. */
   readonly means?: Bilingual;
   readonly typing?: ManualAnswer;
@@ -53,15 +53,13 @@ export function describeDecidedRows(decision: Parameters<typeof nameOf>[0] & { r
     : bilingual(`${first.zh}等 ${count(decision.rows)} 行`, `${count(decision.rows)} rows, from ${first.en}`);
 }
 
-/** Builds a question from a template with the placeholders `{flat}`, `{line}`, `{names}` and `{found}`. */
-function questionTemplate({ zh, en }: Bilingual): Question['question'] {
-  return (row) => {
-    const fill = (text: string, flat: string): string => {
-      const values: Record<string, string> = { flat, line: String(row.line), names: row.names, found: row.found };
-      return text.replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '');
-    };
-    return bilingual(fill(zh, nameOf(row).zh), fill(en, nameOf(row).en));
+/** Fills in a question's placeholders `{flat}`, `{line}`, `{names}` and `{found}`. */
+export function fillQuestion({ zh, en }: Bilingual, row: Row): Bilingual {
+  const fill = (text: string, flat: string): string => {
+    const values: Record<string, string> = { flat, line: String(row.line), names: row.names, found: row.found };
+    return text.replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '');
   };
+  return bilingual(fill(zh, nameOf(row).zh), fill(en, nameOf(row).en));
 }
 
 const ID_NUMBER_FIELD: InputField = {
@@ -113,10 +111,10 @@ const WITHOUT_NUMBER = bilingualIf(
     'Owners can vote without an ID number. You will be asked whether owners who share a name are one person',
   ),
 );
-const ASK_NUMBER = questionTemplate(bilingual('{flat} 的证件号是多少？', 'What is the ID number for {flat}?'));
-const ASK_AREA = questionTemplate(bilingual('{flat} 的面积是多少？', 'What is the area of {flat}?'));
-const ASK_OWNERS = questionTemplate(bilingual('{flat} 有哪几位业主？', 'Who are the owners of {flat}?'));
-const ASK_OWNER = questionTemplate(bilingual('{flat} 现在是谁的？', 'Who owns {flat} now?'));
+const ASK_NUMBER = bilingual('{flat} 的证件号是多少？', 'What is the ID number for {flat}?');
+const ASK_AREA = bilingual('{flat} 的面积是多少？', 'What is the area of {flat}?');
+const ASK_OWNERS = bilingual('{flat} 有哪几位业主？', 'Who are the owners of {flat}?');
+const ASK_OWNER = bilingual('{flat} 现在是谁的？', 'Who owns {flat} now?');
 
 /**
  * The questions by topic or code, in the order they are asked. Those that may remove a row come first, so that the user
@@ -125,9 +123,7 @@ const ASK_OWNER = questionTemplate(bilingual('{flat} 现在是谁的？', 'Who o
 const QUESTIONS: Readonly<Record<string, Question>> = {
   odd_place: {
     name: bilingual('房号不像房号', 'Unusual flat numbers'),
-    question: questionTemplate(
-      bilingual('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?'),
-    ),
+    question: bilingual('第 {line} 行的房号真是这样的吗？', 'Is the flat name in line {line} correct?'),
     means: bilingual(
       '多半是读错了列：请先看下面的“每一列是什么”',
       'The wrong column may have been read. Check “Columns” below first',
@@ -136,7 +132,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   unit_missing: {
     name: bilingual('看不出是哪套房', 'Which flat is it?'),
-    question: questionTemplate(bilingual('第 {line} 行是哪套房？', 'Which flat is line {line} about?')),
+    question: bilingual('第 {line} 行是哪套房？', 'Which flat is line {line} about?'),
     means: bilingual(
       '房号没有写，或者被 Excel 变成了日期',
       'The flat number is missing, or Excel turned it into a date',
@@ -150,7 +146,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   number_twice: {
     name: bilingual('一个证件号，两个姓名', 'One ID number, two names'),
-    question: questionTemplate(bilingual('这个证件号是谁的？', 'Whose ID number is this?')),
+    question: bilingual('这个证件号是谁的？', 'Whose ID number is this?'),
     typing: { name: bilingual('号码抄错了', 'The number is mistyped'), blanks: [ID_NUMBER_FIELD], rare: true },
   },
   unit_twice: {
@@ -160,7 +156,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   one_number: {
     name: bilingual('两个人，一个证件号', 'Two people, one ID number'),
-    question: questionTemplate(bilingual('第 {line} 行的证件号是谁的？', 'Whose ID number is on line {line}?')),
+    question: bilingual('第 {line} 行的证件号是谁的？', 'Whose ID number is on line {line}?'),
     means: bilingual(
       '不论是谁的，几位都收进名册',
       'Whichever option you choose, all of these owners are added to the roll',
@@ -235,7 +231,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   name_picture: {
     name: bilingual('姓名里夹着图片', 'Names with a picture'),
-    question: questionTemplate(bilingual('{flat} 的业主全名是什么？', 'What is the full name of the owner of {flat}?')),
+    question: bilingual('{flat} 的业主全名是什么？', 'What is the full name of the owner of {flat}?'),
     means: bilingual(
       '图片读不出来，可能是一个生僻字',
       'The picture cannot be read, and may stand for a rare character',
@@ -255,7 +251,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   minor_without_guardian: {
     name: bilingual('业主不满 18 岁', 'Owners under 18'),
-    question: questionTemplate(bilingual('{names}的监护人是谁？', 'Who is the guardian of {names}?')),
+    question: bilingual('{names}的监护人是谁？', 'Who is the guardian of {names}?'),
     means: bilingual('未成年人由监护人投票', 'The guardian votes for a minor'),
     typing: {
       name: bilingual('填监护人', 'Enter the guardian'),
@@ -264,7 +260,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   column_unknown: {
     name: bilingual('不认识的词', 'Unrecognised word'),
-    question: questionTemplate(bilingual('“{found}”是什么意思？', 'What does “{found}” mean?')),
+    question: bilingual('“{found}”是什么意思？', 'What does “{found}” mean?'),
     means: bilingual(
       '对所有行一起答的，下次导入不再问',
       'If you apply an answer to all rows, it is also used for future imports',
@@ -274,9 +270,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
 
 const SHARES: Question = {
   name: bilingual('份额不是一整套', 'Ownership shares that do not total 100%'),
-  question: questionTemplate(
-    bilingual('{flat} 的份额“{found}”对吗？', 'Is “{found}” the correct ownership share for {flat}?'),
-  ),
+  question: bilingual('{flat} 的份额“{found}”对吗？', 'Is “{found}” the correct ownership share for {flat}?'),
   means: bilingual('可能少写了一位共有人', 'Perhaps a co-owner is missing'),
   typing: {
     name: bilingual('填份额', 'Enter the share'),
@@ -291,7 +285,7 @@ const SHARES: Question = {
 };
 const OTHER: Question = {
   name: bilingual('要核对的行', 'Rows to check'),
-  question: questionTemplate(bilingual('第 {line} 行对吗？', 'Is line {line} right?')),
+  question: bilingual('第 {line} 行对吗？', 'Is line {line} right?'),
 };
 
 /** The `word` of the cause for ID numbers that are masked with asterisks. */

@@ -1,71 +1,50 @@
 /** Loads the state of one import, and sends changes against the last loaded version. */
 import { Refused } from '../../base/api.ts';
-import { useQuery, type Query, type Schema } from '../../base/query.ts';
-import { api, versioned, type Versioned } from '../client.ts';
+import { useQuery } from '../../base/query.ts';
+import { api, versioned } from '../client.ts';
+import { unlessRefused } from '../parts/unless-refused.ts';
 
 export interface ImportPath {
   readonly community: string;
   readonly import: string;
 }
 
-interface ImportState {
-  readonly upload: Schema<'RollImport'>;
-  /** The reasons that rows need review, or `undefined` once the import has ended. */
-  readonly causes: Schema<'ImportCauses'> | undefined;
-}
+export type DraftImport = ReturnType<typeof useDraftImport>;
 
-export interface DraftImport {
-  readonly path: ImportPath;
-  readonly query: Query<ImportState>;
-  /** Sends a change and then reloads the import. `send` receives the `If-Match` header. */
-  readonly change: <T>(send: (header: { 'If-Match': string }) => Promise<Versioned<T>>) => Promise<T>;
-  /** Undoes a decision, either entirely or for a single row. */
-  readonly undo: (decision: string) => Promise<unknown>;
-}
+export const IMPORT_ROUTE = '/api/v1/communities/{community}/roll/imports/{import}';
 
-async function loadCauses(path: ImportPath): Promise<Schema<'ImportCauses'> | undefined> {
-  try {
-    return await api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes', {
-      params: { path, query: { names: true } },
-    });
-  } catch (reason) {
-    if (reason instanceof Refused && reason.code === 'import_ended') return undefined;
-    throw reason;
-  }
-}
-
-export function useDraftImport(path: ImportPath): DraftImport {
+export function useDraftImport(path: ImportPath) {
   let version = '';
+  /** `causes` are the reasons that rows need review, or `undefined` once the import has ended. */
   const query = useQuery(async () => {
     const [upload, causes] = await Promise.all([
-      versioned.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } }),
-      loadCauses(path),
+      versioned.GET(IMPORT_ROUTE, { params: { path } }),
+      unlessRefused(api.GET(`${IMPORT_ROUTE}/causes`, { params: { path, query: { names: true } } }), 'import_ended'),
     ]);
     ({ version } = upload);
     return { upload: upload.value, causes };
   });
 
-  const change: DraftImport['change'] = async (send) => {
+  /** Sends a change and then reloads the import. */
+  async function change<T>(
+    send: (params: { path: ImportPath; header: { 'If-Match': string } }) => Promise<T>,
+  ): Promise<T> {
     try {
-      const { value } = await send({ 'If-Match': version });
+      const answer = await send({ path, header: { 'If-Match': version } });
       await query.again();
-      return value;
+      return answer;
     } catch (reason) {
       // A colleague changed the same import. Load the latest version and keep the user's input.
       if (reason instanceof Refused && reason.code === 'stale') await query.again();
       throw reason;
     }
-  };
+  }
 
-  return {
-    path,
-    query,
-    change,
-    undo: (decision) =>
-      change((header) =>
-        versioned.DELETE('/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}', {
-          params: { path: { ...path, decision }, header },
-        }),
-      ),
-  };
+  /** Undoes a decision, either entirely or for a single row. */
+  const undo = (decision: string): Promise<unknown> =>
+    change(({ header }) =>
+      api.DELETE(`${IMPORT_ROUTE}/decisions/{decision}`, { params: { path: { ...path, decision }, header } }),
+    );
+
+  return { path, query, change, undo };
 }

@@ -1,12 +1,12 @@
 /** The queue of open questions, grouped by cause. Tracks the current question, and sends or undoes answers. */
-import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { count } from '../../base/figures.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, versioned } from '../client.ts';
+import { api } from '../client.ts';
 import { quiet, tell } from '../told.ts';
 import { nameOf, rankOf } from './causes.ts';
-import type { DraftImport } from './draft-import.ts';
+import { IMPORT_ROUTE, type DraftImport } from './draft-import.ts';
 import { recordAnswer, type Option } from './options.ts';
 import { TEXTS } from './words.ts';
 
@@ -26,36 +26,22 @@ export interface Reply {
   readonly reason?: string;
 }
 
-export interface Queue {
-  /** Every cause seen since the screen was opened. Resolved causes have no rows. */
-  readonly causes: ComputedRef<readonly Cause[]>;
-  readonly current: ShallowRef<AskedQuestion | undefined>;
-  /** Whether an answer is being sent or the next question is loading. */
-  readonly isBusy: ComputedRef<boolean>;
-  readonly problem: Ref<Bilingual | undefined>;
-  readonly choose: (cause: string) => void;
-  /** Moves to the next (1) or previous (-1) question, continuing into the adjacent cause. */
-  readonly move: (by: number) => void;
-  /** Sends an answer and returns whether the server accepted it. */
-  readonly answer: (reply: Reply) => Promise<boolean>;
-  readonly undo: () => Promise<unknown>;
-}
+export type Queue = ReturnType<typeof useQueue>;
 
 /** Excludes unrecognised columns, which `ColumnsPart` handles. */
 export const isAboutRows = (cause: Cause): boolean => cause.code !== 'column_unknown' || cause.column !== undefined;
 
 const byRank = (first: Cause, second: Cause): number => rankOf(first) - rankOf(second);
 
-export function useQueue({ path, query: importQuery, change, undo }: DraftImport): Queue {
+export function useQueue({ path, query: importQuery, change, undo }: DraftImport) {
   const openCauses = computed(() => (importQuery.value?.causes?.causes.filter(isAboutRows) ?? []).sort(byRank));
   const seen = shallowRef<ReadonlyMap<string, Cause>>(new Map());
-  watch(
-    openCauses,
-    (latest) => (seen.value = new Map([...seen.value, ...latest.map((cause) => [cause.id, cause] as const)])),
-    {
-      immediate: true,
-    },
-  );
+  function noteCauses(latest: readonly Cause[]): void {
+    seen.value = new Map([...seen.value, ...latest.map((cause) => [cause.id, cause] as const)]);
+  }
+  watch(openCauses, noteCauses, { immediate: true });
+
+  /** Every cause seen since the screen was opened. Resolved causes have no rows. */
   const causes = computed(() =>
     [...seen.value.values()]
       .map((cause) => openCauses.value.find(({ id }) => id === cause.id) ?? { ...cause, rows: 0 })
@@ -81,13 +67,8 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
     const requestId = latestRequestId;
 
     // Once a cause is resolved, continue with the next one. Skipped causes come last.
-    const later = causes.value.slice(
-      Math.max(
-        0,
-        causes.value.findIndex(({ id }) => id === position.value.cause),
-      ),
-    );
-    const cause = later.find(({ rows }) => rows > 0) ?? openCauses.value[0];
+    const start = causes.value.findIndex(({ id }) => id === position.value.cause);
+    const cause = causes.value.slice(Math.max(0, start)).find(({ rows }) => rows > 0) ?? openCauses.value[0];
     isLoading.value = cause !== undefined;
     if (!cause) {
       current.value = undefined;
@@ -96,9 +77,7 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
 
     const query = { names: true, cause: cause.id, skip: cause.id === position.value.cause ? position.value.skip : 0 };
     try {
-      const question = await api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes/question', {
-        params: { path, query },
-      });
+      const question = await api.GET(`${IMPORT_ROUTE}/causes/question`, { params: { path, query } });
       if (requestId === latestRequestId) current.value = { cause, question };
     } catch (reason) {
       if (requestId === latestRequestId) showError(reason);
@@ -113,15 +92,13 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
     position.value = { cause, skip };
   }
 
+  /** Moves to the next (1) or previous (-1) question, continuing into the adjacent cause. */
   function move(by: number): void {
     if (!current.value) return;
     const { cause, question } = current.value;
     const skip = question.skipped + by;
-    const other =
-      openCauses.value[
-        (openCauses.value.findIndex(({ id }) => id === cause.id) + by + openCauses.value.length) %
-          openCauses.value.length
-      ];
+    const open = openCauses.value;
+    const other = open[(open.findIndex(({ id }) => id === cause.id) + by + open.length) % open.length];
     if (skip >= 0 && skip < question.count) goTo(cause.id, skip);
     else if (other) goTo(other.id, by > 0 ? 0 : other.rows);
   }
@@ -140,27 +117,17 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
         alike: isForAll,
         reason: reason || recordAnswer(cause, question, option.answer),
       };
-      return change((header) =>
-        versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/answers', {
-          params: { path, header },
-          body,
-        }),
-      );
+      return change((params) => api.POST(`${IMPORT_ROUTE}/causes/answers`, { params, body }));
     }
 
     const body = { cause: cause.id, actions, reason, ...(!isForAll && { rows: [{ table, line }] }) };
-    return change((header) =>
-      versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/decisions', {
-        params: { path, header },
-        body,
-      }),
-    );
+    return change((params) => api.POST(`${IMPORT_ROUTE}/causes/decisions`, { params, body }));
   }
 
   /** Answers are sent one at a time, because each needs the version that the previous one created. */
-  async function answer(reply: Reply): Promise<boolean> {
+  async function answer(reply: Reply): Promise<void> {
     const answered = current.value;
-    if (!answered || isSending.value || isLoading.value) return false;
+    if (!answered || isSending.value || isLoading.value) return;
 
     isSending.value = true;
     problem.value = undefined;
@@ -173,10 +140,8 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
         : nameOf(answered.question.rows[0] ?? answered.question);
       const outcome = reply.isForAll || reply.option.typing ? TEXTS.saved : reply.option.name;
       tell(bilingual(`${subject.zh}：${outcome.zh}`, `${subject.en}: ${outcome.en}`), undoLast);
-      return true;
     } catch (reason) {
       showError(reason);
-      return false;
     } finally {
       isSending.value = false;
     }
@@ -189,11 +154,12 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
   }
 
   return {
+    path,
     causes,
     current,
     isBusy: computed(() => isSending.value || isLoading.value),
     problem,
-    choose: (cause) => goTo(cause, 0),
+    choose: (cause: string) => goTo(cause, 0),
     move,
     answer,
     undo: () => undoLast().then(quiet, showError),
