@@ -2,6 +2,7 @@
 
 use diesel::sql_types::Text;
 
+use crate::base::catalog::{TextRow, load_texts};
 use crate::base::prelude::*;
 use crate::base::schema::{known_keys, roll_contacts, rolls};
 use crate::upkeep::sealed::Column;
@@ -19,12 +20,6 @@ pub struct KnownKey {
     /// A digest of the key. It is `None` until a key with this name has been shown to decrypt the
     /// stored data.
     pub fingerprint: Option<String>,
-}
-
-#[derive(QueryableByName)]
-struct TextRow {
-    #[diesel(sql_type = Text)]
-    value: String,
 }
 
 #[derive(QueryableByName)]
@@ -47,15 +42,9 @@ pub fn replace_all(conn: &mut Connection, keys: &[KnownKey]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the table name and the quoted column name. Both are constants, so they are safe in SQL.
-fn split_name(column: Column) -> (&'static str, String) {
-    let (table, name) = column.name.split_once('.').unwrap_or_default();
-    (table, format!("\"{name}\""))
-}
-
 /// Returns the ids of the first and last rows encrypted with each key. Scans the whole column.
 pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
-    let (table, name) = split_name(column);
+    let (table, name) = column.split_name();
     // A key's name has at most 32 characters, and a dot follows it.
     let key = match conn {
         Connection::Postgres(_) => format!("split_part(substr({name}, 1, 33), '.', 1)"),
@@ -71,23 +60,22 @@ pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<Str
 
 /// Returns the ids of the first and last rows in which the column is not null.
 pub fn list_ends(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
-    let (table, name) = split_name(column);
+    let (table, name) = column.split_name();
     let mut ids = Vec::new();
     for order in ["ASC", "DESC"] {
         let sql = format!(
-            "SELECT id AS value FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1"
+            "SELECT id AS text FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1"
         );
-        let rows: Vec<TextRow> = diesel::sql_query(sql).load(conn)?;
-        ids.extend(rows.into_iter().map(|row| row.value));
+        ids.extend(load_texts(conn, &sql)?);
     }
     Ok(ids)
 }
 
 pub fn find_sealed(conn: &mut Connection, column: Column, id: &str) -> Result<Option<String>> {
-    let (table, name) = split_name(column);
-    let sql = format!("SELECT {name} AS value FROM {table} WHERE id = $1 AND {name} IS NOT NULL");
+    let (table, name) = column.split_name();
+    let sql = format!("SELECT {name} AS text FROM {table} WHERE id = $1 AND {name} IS NOT NULL");
     let mut rows: Vec<TextRow> = diesel::sql_query(sql).bind::<Text, _>(id).load(conn)?;
-    Ok(rows.pop().map(|row| row.value))
+    Ok(rows.pop().map(|row| row.text))
 }
 
 /// Whether any community has a roll, whose owners are found by keyed digests.

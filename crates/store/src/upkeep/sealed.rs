@@ -1,19 +1,19 @@
 //! All encrypted columns, listed for key rotation. Stored replies are left out, because they are
 //! deleted after a day.
 
+use diesel::sql_types::{BigInt, Text};
+
+use crate::base::catalog::quote_identifier;
 use crate::base::prelude::*;
-use crate::base::schema::{
-    accounts, authenticators, check_requests, claims, door_photos, door_visits, erasure_holds,
-    file_contents, identity_checks, issues, late_owners, list_lines, list_shares, list_tables,
-    mandates, meetings, memos, messages, nominations, objections, papers, petition_phones,
-    petition_tallies, petitions, poll_keys, poll_voters, roll_contacts, roll_imports,
-    roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports, take_downs, terms,
-    voter_requests, webhooks,
-};
 use crate::{Connection, Result};
 
-/// Ids and encrypted values.
-type SealedValues = Vec<(String, String)>;
+#[derive(QueryableByName)]
+struct SealedRow {
+    #[diesel(sql_type = Text)]
+    id: String,
+    #[diesel(sql_type = Text)]
+    value: String,
+}
 
 /// An encrypted column that is read and written in batches.
 #[derive(Clone, Copy)]
@@ -23,14 +23,31 @@ pub struct Column {
     pub name: &'static str,
     /// Maximum number of values that are loaded into memory at once.
     pub batch_size: i64,
-    page: fn(&mut Connection, &str, i64) -> Result<SealedValues>,
-    replace: fn(&mut Connection, &str, &str, &str) -> Result<()>,
 }
 
 impl Column {
+    const fn new(name: &'static str) -> Self {
+        Self { name, batch_size: 200 }
+    }
+
+    /// Returns the table name and the quoted column name. Both are constants, so they are safe in
+    /// SQL.
+    pub(super) fn split_name(self) -> (&'static str, String) {
+        let (table, name) = self.name.split_once('.').unwrap_or_default();
+        (table, quote_identifier(name))
+    }
+
     /// Returns the next batch of ids and encrypted values, starting after the id `after`.
-    pub fn page(self, conn: &mut Connection, after: &str) -> Result<SealedValues> {
-        (self.page)(conn, after, self.batch_size)
+    pub fn page(self, conn: &mut Connection, after: &str) -> Result<Vec<(String, String)>> {
+        let (table, name) = self.split_name();
+        let sql = format!(
+            "SELECT id, {name} AS value FROM {table} WHERE id > $1 AND {name} IS NOT NULL \
+             ORDER BY id LIMIT $2"
+        );
+        let query = diesel::sql_query(sql).bind::<Text, _>(after);
+        let rows: Vec<SealedRow> = query.bind::<BigInt, _>(self.batch_size).load(conn)?;
+
+        Ok(rows.into_iter().map(|row| (row.id, row.value)).collect())
     }
 
     /// Replaces an encrypted value with its re-encrypted form, unless the stored value has changed
@@ -42,89 +59,61 @@ impl Column {
         old_ciphertext: &str,
         new_ciphertext: &str,
     ) -> Result<()> {
-        (self.replace)(conn, id, old_ciphertext, new_ciphertext)
+        let (table, name) = self.split_name();
+        let sql = format!("UPDATE {table} SET {name} = $1 WHERE id = $2 AND {name} = $3");
+        let query = diesel::sql_query(sql).bind::<Text, _>(new_ciphertext).bind::<Text, _>(id);
+        query.bind::<Text, _>(old_ciphertext).execute(conn)?;
+        Ok(())
     }
 }
 
-macro_rules! column {
-    (
-        $table:ident.$column:ident $(, $null_filter:ident)?
-    ) => { column!(200, $table.$column $(, $null_filter)?) };
-    ($batch:literal, $table:ident.$column:ident $(, $null_filter:ident)?) => {
-        Column {
-            name: concat!(stringify!($table), ".", stringify!($column)),
-            batch_size: $batch,
-            page: |conn, after, limit| {
-                let rows = $table::table.filter($table::id.gt(after)).order($table::id).limit(limit);
-                $(let rows = rows.filter($table::$column.$null_filter());)?
-                Ok(
-                    rows.select((
-                        $table::id,
-                        column!(@select $table.$column $($null_filter)?)
-                    )).load(conn)?
-                )
-            },
-            replace: |conn, id, old, new| {
-                let row = $table::table.find(id).filter($table::$column.eq(old));
-                diesel::update(row).set($table::$column.eq(new)).execute(conn)?;
-                Ok(())
-            },
-        }
-    };
-    (@select $table:ident.$column:ident) => { $table::$column };
-    (
-        @select $table:ident.$column:ident $null_filter:ident
-    ) => { $table::$column.assume_not_null() };
-}
-
-/// All encrypted columns. Nullable ones are marked with `is_not_null`.
 pub const COLUMNS: &[Column] = &[
-    column!(accounts.phone, is_not_null),
-    column!(authenticators.sealed),
-    column!(sign_ins.origin),
-    column!(messages.phone, is_not_null),
-    column!(messages.parameters, is_not_null),
-    column!(sms_reports.phone, is_not_null),
-    column!(rolls.reason, is_not_null),
-    column!(rolls.salt),
-    column!(rolls.checksum, is_not_null),
-    column!(roll_units.content),
-    column!(roll_contacts.phones),
-    column!(terms.content),
-    column!(1, roll_imports.cells, is_not_null),
-    column!(roll_imports.decisions, is_not_null),
-    column!(roll_overlaps.reason),
-    column!(poll_voters.credential, is_not_null),
-    column!(poll_voters.phone, is_not_null),
-    column!(slips.serial),
-    column!(voter_requests.callbacks, is_not_null),
-    column!(door_visits.recipient, is_not_null),
-    column!(2, door_photos.sealed),
-    column!(papers.serial),
-    column!(mandates.terms),
-    column!(list_lines.content),
-    column!(list_lines.evidence),
-    column!(list_shares.payers, is_not_null),
-    column!(1, list_tables.sealed),
-    column!(1, petitions.directory, is_not_null),
-    column!(petition_phones.sealed),
-    column!(petition_tallies.sealed),
-    column!(memos.content),
-    column!(meetings.minutes, is_not_null),
-    column!(2, file_contents.sealed),
-    column!(claims.person, is_not_null),
-    column!(late_owners.content, is_not_null),
-    column!(nominations.content, is_not_null),
-    column!(check_requests.person),
-    column!(identity_checks.person),
-    column!(poll_keys.seed),
-    column!(objections.person),
-    column!(objections.text),
-    column!(issues.person),
-    column!(issues.text),
-    column!(20, take_downs.sealed, is_not_null),
-    column!(erasure_holds.reason),
-    column!(webhooks.sealed),
+    Column::new("accounts.phone"),
+    Column::new("authenticators.sealed"),
+    Column::new("sign_ins.origin"),
+    Column::new("messages.phone"),
+    Column::new("messages.parameters"),
+    Column::new("sms_reports.phone"),
+    Column::new("rolls.reason"),
+    Column::new("rolls.salt"),
+    Column::new("rolls.checksum"),
+    Column::new("roll_units.content"),
+    Column::new("roll_contacts.phones"),
+    Column::new("terms.content"),
+    Column { name: "roll_imports.cells", batch_size: 1 },
+    Column::new("roll_imports.decisions"),
+    Column::new("roll_overlaps.reason"),
+    Column::new("poll_voters.credential"),
+    Column::new("poll_voters.phone"),
+    Column::new("slips.serial"),
+    Column::new("voter_requests.callbacks"),
+    Column::new("door_visits.recipient"),
+    Column { name: "door_photos.sealed", batch_size: 2 },
+    Column::new("papers.serial"),
+    Column::new("mandates.terms"),
+    Column::new("list_lines.content"),
+    Column::new("list_lines.evidence"),
+    Column::new("list_shares.payers"),
+    Column { name: "list_tables.sealed", batch_size: 1 },
+    Column { name: "petitions.directory", batch_size: 1 },
+    Column::new("petition_phones.sealed"),
+    Column::new("petition_tallies.sealed"),
+    Column::new("memos.content"),
+    Column::new("meetings.minutes"),
+    Column { name: "file_contents.sealed", batch_size: 2 },
+    Column::new("claims.person"),
+    Column::new("late_owners.content"),
+    Column::new("nominations.content"),
+    Column::new("check_requests.person"),
+    Column::new("identity_checks.person"),
+    Column::new("poll_keys.seed"),
+    Column::new("objections.person"),
+    Column::new("objections.text"),
+    Column::new("issues.person"),
+    Column::new("issues.text"),
+    Column { name: "take_downs.sealed", batch_size: 20 },
+    Column::new("erasure_holds.reason"),
+    Column::new("webhooks.sealed"),
 ];
 
 #[cfg(test)]
@@ -142,6 +131,18 @@ mod tests {
             } else if entry.extension().is_some_and(|extension| extension == "rs") {
                 texts.push(std::fs::read_to_string(&entry).unwrap());
             }
+        }
+    }
+
+    #[test]
+    fn every_listed_column_exists() {
+        let conn = &mut Connection::open("sqlite::memory:").unwrap();
+        crate::migrate(conn).unwrap();
+
+        for column in COLUMNS {
+            assert_eq!(column.page(conn, "").unwrap(), []);
+            // SQLite rejects an unknown column here, but reads it as a string in a query.
+            column.replace(conn, "id", "old", "new").unwrap();
         }
     }
 

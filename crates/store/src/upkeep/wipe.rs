@@ -2,38 +2,39 @@
 //! `yepiao_flows::upkeep::retention` decides when this happens.
 
 use std::collections::HashSet;
+use std::ops::Deref;
+use std::slice;
+
+use diesel::dsl::sql;
+use diesel::sql_types::{Bool, Text};
 
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
-    account_events, announced_packages, audit_entries, ballots, board_entries, board_marks,
-    box_scans, box_ticks, budget_limits, candidate_draws, candidate_orders, candidate_strikes,
-    cast_sessions, chains, check_requests, claims, closing_signatures, codes, communities,
-    community_rules, company_staff, counts, door_photos, door_visits, duty_ticks, envelope_entries,
-    envelope_notes, erasure_holds, erasures, exact_facts, feed_events, feeds, file_contents, files,
-    held_receipts, identity_checks, invitations, issues, late_owners, list_comments, list_lines,
-    list_shares, list_tables, log_leaves, log_tiles, logs, lost_receipts, mandates, meetings,
-    memberships, memos, messages, named_lists, nominations, notices, number_floors, objections,
-    official_totals, older_records, opened_ballots, openings, paper_counts, paper_tallies, papers,
-    participation, petition_readings, petitions, photo_rules, poll_agendas, poll_contacts,
-    poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
-    polls_without_checks, postings, published_rolls, raisers, releases, restored_logs, results,
-    roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
-    roll_words, rolls, rulings, slip_deliveries, slip_deliveries_taken_back, slip_origins,
-    slip_printers, slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs,
-    team_members, term_polls, terms, tie_lots, time_stamps, trustee_boards, trustee_messages,
-    trustee_seats, trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests,
-    webhooks,
+    audit_entries, chains, communities, file_contents, files, log_leaves, named_lists, nominations,
+    notices, polls, postings, releases, slips,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::ids::{CommunityId, FileId, NamedListId, PollId};
 use crate::{Connection, Result};
 
-/// Deletes from each listed table the rows that belong to the given polls or community.
-macro_rules! delete {
-    ($conn:expr, $column:ident = $ids:expr, [$($table:ident),* $(,)?]) => {
-        $(diesel::delete($table::table.filter($table::$column.eq_any($ids))).execute($conn)?;)*
-    };
+/// Deletes the rows whose `column` is one of `ids`. The table names are separated by spaces, and a
+/// table with a foreign key must come before the table that it refers to.
+///
+/// The tables are named as text, because a typed query would be compiled anew for each of them.
+fn delete_from(
+    conn: &mut Connection,
+    tables: &str,
+    column: &str,
+    ids: &[impl Deref<Target = str>],
+) -> Result<()> {
+    let ids: Vec<&str> = ids.iter().map(Deref::deref).collect();
+    for table in tables.split_whitespace() {
+        let is_listed = sql::<Text>(&format!("{table}.{column}")).eq_any(&ids);
+        let delete = sql::<Bool>(&format!("DELETE FROM {table} WHERE "));
+        delete.bind::<Bool, _>(is_listed).execute(conn)?;
+    }
+    Ok(())
 }
 
 /// Deletes a rehearsal. Returns false if the community is a real one, or if another instance has
@@ -46,35 +47,19 @@ pub fn delete_rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<bool>
 /// Deletes the rows with personal data of these polls, but not their files. The append-only
 /// triggers must be disabled.
 fn delete_personal_rows(conn: &mut Connection, ids: &[PollId]) -> Result<()> {
-    // Tables with foreign keys are listed before the tables they reference.
-    delete!(
-        conn,
-        poll_id = ids,
-        [box_scans, envelope_entries, envelope_notes, mandates, memos, papers]
-    );
-    delete!(conn, poll_id = ids, [box_ticks, opened_ballots]);
+    let tables = "box_scans envelope_entries envelope_notes mandates memos papers box_ticks \
+        opened_ballots";
+    delete_from(conn, tables, "poll_id", ids)?;
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
-    delete!(
-        conn,
-        poll_id = ids,
-        [door_photos, door_visits, voter_reminders, voter_requests, cast_sessions]
-    );
-    delete!(
-        conn,
-        poll_id = ids,
-        [slip_deliveries_taken_back, slip_deliveries, slip_origins, slip_printers, slips]
-    );
-    delete!(
-        conn,
-        poll_id = ids,
-        [participation, ballots, poll_voters, late_owners, published_rolls]
-    );
+    let tables = "door_photos door_visits voter_reminders voter_requests cast_sessions \
+        slip_deliveries_taken_back slip_deliveries slip_origins slip_printers slips participation \
+        ballots poll_voters late_owners published_rolls";
+    delete_from(conn, tables, "poll_id", ids)?;
 
     let notice_ids = notices::table.filter(notices::poll_id.eq_any(ids)).select(notices::id);
     diesel::delete(postings::table.filter(postings::notice_id.eq_any(notice_ids))).execute(conn)?;
-    delete!(conn, poll_id = ids, [notices, nominations, poll_staff, team_members, poll_contacts]);
-    Ok(())
+    delete_from(conn, "notices nominations poll_staff team_members poll_contacts", "poll_id", ids)
 }
 
 /// Deletes a poll's rows with personal data, their files, and the text of log entries about
@@ -104,8 +89,8 @@ pub fn delete_personal_data(
         .load(conn)?;
 
     guards::disable_triggers(conn)?;
-    release_door_photos(conn, community, std::slice::from_ref(poll))?;
-    delete_personal_rows(conn, std::slice::from_ref(poll))?;
+    release_door_photos(conn, community, slice::from_ref(poll))?;
+    delete_personal_rows(conn, slice::from_ref(poll))?;
     // Scans belong to the poll itself or to one of its folders, `POLL/FOLDER`.
     for (id, _) in community_files.into_iter().filter(|(_, owner)| {
         file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll.as_str())
@@ -126,8 +111,7 @@ pub fn delete_personal_data(
 /// also lists them.
 pub fn replace_candidates(conn: &mut Connection, poll: &PollId, names: &str) -> Result<()> {
     diesel::update(polls::table.find(poll)).set(polls::candidates.eq(names)).execute(conn)?;
-    delete!(conn, poll_id = [poll], [announced_packages]);
-    Ok(())
+    delete_from(conn, "announced_packages", "poll_id", slice::from_ref(poll))
 }
 
 /// Deletes a community and all its data. The community must not have a rehearsal. Returns whether
@@ -141,77 +125,39 @@ pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool>
     release_community(conn, id)?;
 
     delete_personal_rows(conn, &ids)?;
-    delete!(
-        conn,
-        poll_id = &ids,
-        [trustee_shares, closing_signatures, results, counts, paper_tallies, paper_counts]
-    );
-    delete!(conn, poll_id = &ids, [photo_rules, stair_reminders, turnouts]);
-    delete!(conn, poll_id = &ids, [exact_facts, older_records, log_tiles, log_leaves]);
-    delete!(
-        conn,
-        poll_id = &ids,
-        [restored_logs, held_receipts, lost_receipts, logs, poll_timers, openings, poll_keys]
-    );
-    delete!(conn, poll_id = &ids, [voter_lists, trustee_messages, trustee_seats, trustee_boards]);
-    delete!(
-        conn,
-        poll_id = &ids,
-        [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]
-    );
-    delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, term_polls]);
-    delete!(conn, poll_id = &ids, [poll_origins, poll_agendas, rulings]);
-    delete!(conn, poll_id = &ids, [polls_without_checks]);
+    let tables = "trustee_shares closing_signatures results counts paper_tallies paper_counts \
+        photo_rules stair_reminders turnouts exact_facts older_records log_tiles log_leaves \
+        restored_logs held_receipts lost_receipts logs poll_timers openings poll_keys voter_lists \
+        trustee_messages trustee_seats trustee_boards candidate_strikes candidate_orders \
+        candidate_draws objections poll_offices poll_steps announced_packages tie_lots term_polls \
+        poll_origins poll_agendas rulings polls_without_checks";
+    delete_from(conn, tables, "poll_id", &ids)?;
 
-    let community = [id];
-    delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
-    delete!(conn, community_id = community, [account_events]);
+    let community = slice::from_ref(id);
+    let tables = "polls claims sms_reports community_rules account_events";
+    delete_from(conn, tables, "community_id", community)?;
 
     let lists: Vec<NamedListId> = named_lists::table
         .filter(named_lists::community_id.eq(id))
         .select(named_lists::id)
         .load(conn)?;
-    delete!(conn, list_id = &lists, [list_comments, list_lines]);
-    delete!(conn, petition_id = &lists, [petition_readings]);
+    delete_from(conn, "list_comments list_lines", "list_id", &lists)?;
+    delete_from(conn, "petition_readings", "petition_id", &lists)?;
     // Cascading deletes remove `list_ends` and `list_restores` with their list, `petition_phones`
     // and `petition_tallies` with their petition, and `roll_lookups` with their unit.
-    delete!(conn, id = &lists, [petitions, list_shares, list_tables, named_lists]);
+    delete_from(conn, "petitions list_shares list_tables named_lists", "id", &lists)?;
 
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
     diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids)))
         .execute(conn)?;
-    delete!(
-        conn,
-        community_id = community,
-        [
-            files,
-            codes,
-            messages,
-            official_totals,
-            roll_overlaps,
-            roll_namesakes,
-            roll_mappings,
-            roll_words,
-            roll_imports,
-            roll_contacts
-        ]
-    );
-    delete!(
-        conn,
-        community_id = community,
-        [roll_units, rolls, invitations, memberships, erasures, board_entries]
-    );
-    delete!(
-        conn,
-        community_id = community,
-        [board_marks, number_floors, raisers, issues, company_staff, take_downs]
-    );
-    delete!(conn, community_id = community, [terms, check_requests, identity_checks]);
-    delete!(conn, community_id = community, [time_stamps, meetings, duty_ticks]);
-    delete!(conn, community_id = community, [webhooks, feed_events, feeds]);
-    delete!(conn, id = community, [erasure_holds]);
-    delete!(conn, community_id = community, [stored_bytes]);
-    delete!(conn, scope = community, [budget_limits, sms_counts]);
+    let tables = "files codes messages official_totals roll_overlaps roll_namesakes roll_mappings \
+        roll_words roll_imports roll_contacts roll_units rolls invitations memberships erasures \
+        board_entries board_marks number_floors raisers issues company_staff take_downs terms \
+        check_requests identity_checks time_stamps meetings duty_ticks webhooks feed_events feeds";
+    delete_from(conn, tables, "community_id", community)?;
+    delete_from(conn, "erasure_holds", "id", community)?;
+    delete_from(conn, "stored_bytes", "community_id", community)?;
+    delete_from(conn, "budget_limits sms_counts", "scope", community)?;
 
     diesel::delete(audit_entries::table.filter(audit_entries::chain.eq(id))).execute(conn)?;
     diesel::delete(chains::table.find(id)).execute(conn)?;
@@ -219,4 +165,17 @@ pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool>
 
     guards::install_triggers(conn)?;
     Ok(deleted_count == 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_table_exists() {
+        let conn = &mut Connection::open("sqlite::memory:").unwrap();
+        crate::migrate(conn).unwrap();
+
+        assert!(!delete_community(conn, &CommunityId::new("unknown")).unwrap());
+    }
 }
