@@ -558,7 +558,7 @@ fn forbidden_dependencies_are_detected_in_every_form() {
         &[(1, "diesel::prelude::*"), (1, "actix_web::App"), (1, "utoipa::OpenApi")],
     );
     assert_violations(
-        "crates/store/src/base/schema.rs",
+        "crates/store/src/voting/poll.rs",
         "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;",
         &[],
     );

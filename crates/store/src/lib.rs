@@ -10,10 +10,6 @@
 //! only what both support: no `as_returning()`, no batch insert of a `Vec`, no `on_conflict`, no
 //! `for_update`. For speed, [`insert_many`] and the ballot batches in [`log`](voting::log) have
 //! separate code for each engine.
-//!
-//! Rows are declared with `treat_none_as_default_value = false`: diesel then prepares an insert
-//! once, and SQLite takes many rows in one statement. So a column that may be null must have no
-//! default.
 
 // Clippy's configuration exempts tests from the panic lints, but has no option for these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
@@ -26,6 +22,11 @@ pub mod ids;
 pub mod owners;
 pub mod upkeep;
 pub mod voting;
+
+use std::ops::Add;
+
+use diesel::dsl::AssumeNotNull;
+use diesel::{Expression, NullableExpressionMethods as _};
 
 pub use base::connection::{
     AnyConnection as Connection, SIDECAR_SUFFIXES, find_orphaned_journal, is_sqlite_file_missing,
@@ -43,6 +44,7 @@ pub use base::postgres::{
     DumpError, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, tls_provider,
     waits_for_standby,
 };
+use base::table::table;
 pub(crate) use base::text::column_enum;
 pub use base::time::{TimeDelta, Timestamp};
 use yepiao_enums::text_column;
@@ -86,20 +88,22 @@ macro_rules! load_where_in {
 }
 use load_where_in;
 
-/// The column's value plus a number, computed by the database.
-#[expect(
-    clippy::arithmetic_side_effects,
-    reason = "the database adds, and refuses what is too large"
-)]
-fn column_plus<C: std::ops::Add<i64>>(column: C, number: i64) -> C::Output {
-    column + number
+/// The type of [`column_plus`].
+type Sum<C> = <AssumeNotNull<C> as Add<i64>>::Output;
+
+/// The column's value plus a number. The database adds them, and refuses a sum that is too large.
+fn column_plus<C: Expression>(column: C, number: i64) -> Sum<C>
+where
+    AssumeNotNull<C>: Add<i64>,
+{
+    // The columns of `table!` have no operators. This wrapper has, and leaves the SQL unchanged.
+    column.assume_not_null().add(number)
 }
 
 /// The column's value plus one, computed by the database.
-#[expect(
-    clippy::arithmetic_side_effects,
-    reason = "the database adds, and refuses what is too large"
-)]
-fn plus_one<C: std::ops::Add<i64>>(column: C) -> C::Output {
-    column + 1
+fn plus_one<C: Expression>(column: C) -> Sum<C>
+where
+    AssumeNotNull<C>: Add<i64>,
+{
+    column_plus(column, 1)
 }

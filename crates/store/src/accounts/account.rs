@@ -3,29 +3,28 @@
 use std::collections::HashMap;
 
 use crate::base::prelude::*;
-use crate::base::schema::accounts;
 use crate::ids::AccountId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one, table};
 
-/// Somebody who can sign in.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = accounts, treat_none_as_default_value = false)]
-pub struct Account {
-    /// UUIDv7.
-    pub id: AccountId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The login name. It is unique and in lower case.
-    pub login: String,
-    /// The name that colleagues see.
-    pub name: String,
-    /// Password hash (argon2id) in PHC format.
-    pub password: String,
-    /// The phone number, encrypted.
-    pub phone: Option<String>,
-    /// Whether this is an operator's account.
-    pub operator: bool,
-    pub created_at: Timestamp,
+table! {
+    /// Somebody who can sign in.
+    pub struct Account in accounts (id) {
+        /// UUIDv7.
+        pub id: AccountId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The login name. It is unique and in lower case.
+        pub login: String,
+        /// The name that colleagues see.
+        pub name: String,
+        /// Password hash (argon2id) in PHC format.
+        pub password: String,
+        /// The phone number, encrypted.
+        pub phone: Option<String>,
+        /// Whether this is an operator's account.
+        pub operator: bool,
+        pub created_at: Timestamp,
+    }
 }
 
 /// Inserts an account. Returns `StoreError::Duplicate` if the login is already taken.

@@ -1,21 +1,21 @@
 //! Counts attempts to sign in, by the digest of the login.
 
+use self::sign_in_attempts::dsl;
 use crate::base::clock::latest_credible;
 use crate::base::prelude::*;
-use crate::base::schema::sign_in_attempts::{self, dsl};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-/// The counter of sign-in attempts for one login.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sign_in_attempts, treat_none_as_default_value = false)]
-pub struct Attempts {
-    /// SHA-256 of the lower-case login, hexadecimal.
-    pub login_digest: String,
-    /// Number of attempts since the last successful sign-in, including the current one.
-    pub failures: i64,
-    pub last_at: Timestamp,
-    /// Sign-in attempts are rejected until this time.
-    pub locked_until: Timestamp,
+table! {
+    /// The counter of sign-in attempts for one login.
+    pub struct Attempts in sign_in_attempts (login_digest) {
+        /// SHA-256 of the lower-case login, hexadecimal.
+        pub login_digest: String,
+        /// Number of attempts since the last successful sign-in, including the current one.
+        pub failures: i64,
+        pub last_at: Timestamp,
+        /// Sign-in attempts are rejected until this time.
+        pub locked_until: Timestamp,
+    }
 }
 
 /// Counts an attempt before the password is checked, so that parallel attempts get different

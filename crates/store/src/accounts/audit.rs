@@ -3,31 +3,30 @@
 use std::ops::RangeInclusive;
 
 use crate::base::prelude::*;
-use crate::base::schema::{audit_entries, chains};
 use crate::ids::{AccountId, CommunityId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one, write};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one, table, write};
 
-/// An entry of the audit log. It never changes ([`crate::base::guards`]).
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = audit_entries, treat_none_as_default_value = false)]
-pub struct Entry {
-    /// The chain that the entry belongs to: a community's id, or `service`.
-    pub chain: String,
-    /// Position in the chain, from 0, without gaps.
-    pub seq: i64,
-    pub at: Timestamp,
-    /// The account that acted; `None` for the command line and for callers without an account.
-    pub account_id: Option<AccountId>,
-    /// The name of the action.
-    pub action: String,
-    /// The id of the object that the action applies to.
-    pub object: String,
-    /// Details of the action, as a JSON object. They contain no personal data.
-    pub details: String,
-    /// Digest of the previous entry; empty for the first entry.
-    pub previous: String,
-    /// SHA-256 of all the other fields, hexadecimal.
-    pub digest: String,
+table! {
+    /// An entry of the audit log. It never changes ([`crate::base::guards`]).
+    pub struct Entry in audit_entries (chain, seq) {
+        /// The chain that the entry belongs to: a community's id, or `service`.
+        pub chain: String,
+        /// Position in the chain, from 0, without gaps.
+        pub seq: i64,
+        pub at: Timestamp,
+        /// The account that acted; `None` for the command line and for callers without an account.
+        pub account_id: Option<AccountId>,
+        /// The name of the action.
+        pub action: String,
+        /// The id of the object that the action applies to.
+        pub object: String,
+        /// Details of the action, as a JSON object. They contain no personal data.
+        pub details: String,
+        /// Digest of the previous entry; empty for the first entry.
+        pub previous: String,
+        /// SHA-256 of all the other fields, hexadecimal.
+        pub digest: String,
+    }
 }
 
 pub fn create_chain(conn: &mut Connection, chain: &str) -> Result<()> {
@@ -76,18 +75,18 @@ pub fn list_actions_on(
     Ok(rows.filter(audit_entries::object.eq(object)).select(Entry::as_select()).load(conn)?)
 }
 
-/// The head of an audit log, and how much of the log has been verified.
-#[derive(Queryable, Selectable)]
-#[diesel(table_name = chains)]
-pub struct Chain {
-    pub id: String,
-    /// The number of the next entry.
-    pub next_seq: i64,
-    /// The digest of the last entry.
-    pub head: String,
-    pub checked_count: i64,
-    /// The digest of the last entry that was checked.
-    pub checked_head: String,
+table! {
+    /// The head of an audit log, and how much of the log has been verified.
+    pub struct Chain in chains (id) {
+        pub id: String,
+        /// The number of the next entry.
+        pub next_seq: i64,
+        /// The digest of the last entry.
+        pub head: String,
+        pub checked_count: i64,
+        /// The digest of the last entry that was checked.
+        pub checked_head: String,
+    }
 }
 
 pub fn chains(conn: &mut Connection) -> Result<Vec<Chain>> {

@@ -1,9 +1,16 @@
 //! The encrypted state of each account's authenticator app.
 
+use self::authenticators::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::authenticators::{self, dsl};
 use crate::ids::AccountId;
 use crate::{Connection, Result};
+
+diesel::table! {
+    authenticators (id) {
+        id -> Text,
+        sealed -> Text,
+    }
+}
 
 pub fn add(conn: &mut Connection, account: &AccountId, sealed: &str) -> Result<()> {
     diesel::insert_into(authenticators::table)

@@ -3,39 +3,39 @@
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 
 use crate::StoreError;
+use crate::accounts::membership::memberships;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::base::schema::{communities, memberships};
 use crate::base::search::{Pattern, matches_pattern};
 use crate::ids::{AccountId, CommunityId, OfficeId};
-use crate::{Connection, Result, StoredDate, Timestamp, plus_one};
+use crate::{Connection, Result, StoredDate, Timestamp, plus_one, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = communities, treat_none_as_default_value = false)]
-pub struct Community {
-    /// UUIDv7.
-    pub id: CommunityId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub name: String,
-    pub address: String,
-    /// Id of the rule set.
-    pub rules: String,
-    /// IANA name of the time zone.
-    pub time_zone: String,
-    pub created_at: Timestamp,
-    /// The date on which the preparatory group was formed.
-    pub group_formed_on: Option<StoredDate>,
-    /// For a rehearsal, the id of the real community; `None` for a real community.
-    pub rehearsal_of: Option<CommunityId>,
-    /// For a rehearsal, the time at which it will be deleted.
-    pub wipe_at: Option<Timestamp>,
-    /// The subdistrict office whose staff supervise it.
-    pub office_id: Option<OfficeId>,
-    /// Set if the community uses the national rules only because its place has no rule set.
-    pub unsupported_place: Option<UnsupportedPlace>,
-    /// The revision of its place's rules that the community has been told about.
-    pub place_revision: i64,
+table! {
+    pub struct Community in communities (id) {
+        /// UUIDv7.
+        pub id: CommunityId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub name: String,
+        pub address: String,
+        /// Id of the rule set.
+        pub rules: String,
+        /// IANA name of the time zone.
+        pub time_zone: String,
+        pub created_at: Timestamp,
+        /// The date on which the preparatory group was formed.
+        pub group_formed_on: Option<StoredDate>,
+        /// For a rehearsal, the id of the real community; `None` for a real community.
+        pub rehearsal_of: Option<CommunityId>,
+        /// For a rehearsal, the time at which it will be deleted.
+        pub wipe_at: Option<Timestamp>,
+        /// The subdistrict office whose staff supervise it.
+        pub office_id: Option<OfficeId>,
+        /// Set if the community uses the national rules only because its place has no rule set.
+        pub unsupported_place: Option<UnsupportedPlace>,
+        /// The revision of its place's rules that the community has been told about.
+        pub place_revision: i64,
+    }
 }
 
 /// A filter for listing communities. All conditions that are set must match.
@@ -51,6 +51,8 @@ pub struct Filter {
     pub search: Option<Pattern>,
     pub without_rehearsals: bool,
 }
+
+diesel::allow_tables_to_appear_in_same_query!(memberships, communities);
 
 pub fn add(conn: &mut Connection, community: &Community) -> Result<()> {
     diesel::insert_into(communities::table).values(community).execute(conn)?;

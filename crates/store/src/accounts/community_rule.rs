@@ -1,9 +1,15 @@
 //! The rules that a community has adopted.
 
 use crate::base::prelude::*;
-use crate::base::schema::community_rules;
 use crate::ids::CommunityId;
 use crate::{Connection, Result};
+
+diesel::table! {
+    community_rules (community_id) {
+        community_id -> Text,
+        changes -> Text,
+    }
+}
 
 /// The saved changes as JSON; `None` if the community never saved any.
 pub fn find(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {

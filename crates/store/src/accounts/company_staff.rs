@@ -1,7 +1,7 @@
 //! The accounts that represent a community's property company (物业).
 
+use crate::accounts::account::accounts;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, company_staff};
 use crate::ids::{AccountId, CommunityId};
 use crate::{Connection, Result, Timestamp};
 
@@ -12,6 +12,17 @@ pub struct CompanyAccount {
     pub login: String,
     pub name: String,
 }
+
+diesel::table! {
+    company_staff (community_id, account_id) {
+        community_id -> Text,
+        account_id -> Text,
+        granted_at -> BigInt,
+    }
+}
+
+diesel::joinable!(company_staff -> accounts (account_id));
+diesel::allow_tables_to_appear_in_same_query!(company_staff, accounts);
 
 /// Returns `StoreError::Duplicate` if the account already represents this community's company.
 pub fn add(

@@ -1,9 +1,8 @@
 //! The history of staff accounts: who could have used them, and under which names.
 
 use crate::base::prelude::*;
-use crate::base::schema::account_events;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     pub enum EventKind {
@@ -30,22 +29,23 @@ column_enum! {
     }
 }
 
-/// Something that happened to an account. [`EventKind`] explains the optional fields.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = account_events, treat_none_as_default_value = false)]
-pub struct Event {
-    /// UUIDv7.
-    pub id: String,
-    pub account_id: AccountId,
-    pub kind: EventKind,
-    /// When the event takes effect.
-    pub at: Timestamp,
-    /// `None` if the event applies in every community.
-    pub community_id: Option<CommunityId>,
-    pub by_id: Option<AccountId>,
-    pub as_of: Timestamp,
-    pub subject: Option<String>,
-    pub name: Option<String>,
+table! {
+    /// Something that happened to an account. [`EventKind`] explains the optional fields.
+    #[derive(Debug, Clone)]
+    pub struct Event in account_events (id) {
+        /// UUIDv7.
+        pub id: String,
+        pub account_id: AccountId,
+        pub kind: EventKind,
+        /// When the event takes effect.
+        pub at: Timestamp,
+        /// `None` if the event applies in every community.
+        pub community_id: Option<CommunityId>,
+        pub by_id: Option<AccountId>,
+        pub as_of: Timestamp,
+        pub subject: Option<String>,
+        pub name: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, event: &Event) -> Result<()> {

@@ -2,10 +2,10 @@
 
 use yepiao_crypto::hash::Digest;
 
+use crate::accounts::community::communities;
 use crate::base::prelude::*;
-use crate::base::schema::{communities, feed_events, feeds};
 use crate::ids::{CommunityId, EventId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// What happened. Later releases may add types.
@@ -29,18 +29,26 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable, Clone, Debug)]
-#[diesel(table_name = feed_events, treat_none_as_default_value = false)]
-pub struct Event {
-    pub id: EventId,
-    pub community_id: CommunityId,
-    /// Counts from 1 in each community. Unlike ids, positions are used again after a restore.
-    pub position: i64,
-    pub kind: EventType,
-    pub at: Timestamp,
-    pub poll_id: Option<PollId>,
-    /// The roll version, owner registration or nomination, depending on the kind.
-    pub object_id: Option<String>,
+table! {
+    #[derive(Clone, Debug)]
+    pub struct Event in feed_events (id) {
+        pub id: EventId,
+        pub community_id: CommunityId,
+        /// Counts from 1 in each community. Unlike ids, positions are used again after a restore.
+        pub position: i64,
+        pub kind: EventType,
+        pub at: Timestamp,
+        pub poll_id: Option<PollId>,
+        /// The roll version, owner registration or nomination, depending on the kind.
+        pub object_id: Option<String>,
+    }
+}
+
+diesel::table! {
+    feeds (community_id) {
+        community_id -> Text,
+        last_position -> BigInt,
+    }
 }
 
 /// Returns the next position, and locks the feed until the transaction ends. If two transactions

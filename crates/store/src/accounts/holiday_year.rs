@@ -1,8 +1,14 @@
 //! Public holidays entered by an operator, stored by year.
 
 use crate::base::prelude::*;
-use crate::base::schema::holiday_years;
 use crate::{Connection, Result};
+
+diesel::table! {
+    holiday_years (year) {
+        year -> BigInt,
+        days -> Text,
+    }
+}
 
 /// Each year with its days as JSON, earliest first.
 pub fn list(conn: &mut Connection) -> Result<Vec<(i64, String)>> {

@@ -2,9 +2,8 @@
 
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
-use crate::base::schema::invitations;
 use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId, PollId};
-use crate::{Connection, Result, TextEnum, Timestamp, column_enum, text_column};
+use crate::{Connection, Result, TextEnum, Timestamp, column_enum, table, text_column};
 
 column_enum! {
     /// Why a link became invalid before it expired.
@@ -52,36 +51,36 @@ impl TextEnum for Grant {
 
 text_column!(Grant);
 
-/// A one-time link that grants a role or resets a password.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = invitations, treat_none_as_default_value = false)]
-pub struct Invitation {
-    /// UUIDv7.
-    pub id: InvitationId,
-    /// SHA-256 of the secret in the invitation link, hexadecimal.
-    pub digest: String,
-    /// The community in which the role is granted. `None` for operators, offices and password
-    /// resets.
-    pub community_id: Option<CommunityId>,
-    /// The right that the link grants.
-    pub role: Grant,
-    /// The account whose password is reset.
-    pub account_id: Option<AccountId>,
-    /// The names of the buildings assigned to an invited canvasser, as a JSON array.
-    pub buildings: String,
-    /// See [`super::membership::Membership::property_staff`].
-    pub property_staff: bool,
-    /// The account that created the invitation; `None` if it was created on the command line.
-    pub invited_by: Option<AccountId>,
-    pub created_at: Timestamp,
-    pub expires_at: Timestamp,
-    pub ended: Option<InvitationEndReason>,
-    /// The invitee's name, if the inviter entered one.
-    pub name: Option<String>,
-    /// The office whose staff the invitee joins.
-    pub office_id: Option<OfficeId>,
-    /// The poll to which an invited canvasser is appointed.
-    pub poll_id: Option<PollId>,
+table! {
+    /// A one-time link that grants a role or resets a password.
+    pub struct Invitation in invitations (id) {
+        /// UUIDv7.
+        pub id: InvitationId,
+        /// SHA-256 of the secret in the invitation link, hexadecimal.
+        pub digest: String,
+        /// The community in which the role is granted. `None` for operators, offices and password
+        /// resets.
+        pub community_id: Option<CommunityId>,
+        /// The right that the link grants.
+        pub role: Grant,
+        /// The account whose password is reset.
+        pub account_id: Option<AccountId>,
+        /// The names of the buildings assigned to an invited canvasser, as a JSON array.
+        pub buildings: String,
+        /// See [`super::membership::Membership::property_staff`].
+        pub property_staff: bool,
+        /// The account that created the invitation; `None` if it was created on the command line.
+        pub invited_by: Option<AccountId>,
+        pub created_at: Timestamp,
+        pub expires_at: Timestamp,
+        pub ended: Option<InvitationEndReason>,
+        /// The invitee's name, if the inviter entered one.
+        pub name: Option<String>,
+        /// The office whose staff the invitee joins.
+        pub office_id: Option<OfficeId>,
+        /// The poll to which an invited canvasser is appointed.
+        pub poll_id: Option<PollId>,
+    }
 }
 
 pub fn add(conn: &mut Connection, invitation: &Invitation) -> Result<()> {

@@ -1,17 +1,17 @@
 //! Browsers in which an account has passed two-factor authentication.
 
+use self::known_browsers::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::known_browsers::{self, dsl};
 use crate::ids::AccountId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-#[derive(Insertable)]
-#[diesel(table_name = known_browsers, treat_none_as_default_value = false)]
-pub struct KnownBrowser {
-    /// SHA-256 of the secret in the browser's cookie, hexadecimal.
-    pub id: String,
-    pub account_id: AccountId,
-    pub expires_at: Timestamp,
+table! {
+    pub struct KnownBrowser in known_browsers (id) {
+        /// SHA-256 of the secret in the browser's cookie, hexadecimal.
+        pub id: String,
+        pub account_id: AccountId,
+        pub expires_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {

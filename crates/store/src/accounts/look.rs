@@ -2,8 +2,8 @@
 
 use diesel::dsl::count_star;
 
+use crate::accounts::audit::audit_entries::{self, dsl};
 use crate::base::prelude::*;
-use crate::base::schema::audit_entries::{self, dsl};
 use crate::ids::AccountId;
 use crate::{Connection, Result, Timestamp};
 

@@ -2,11 +2,11 @@
 
 use yepiao_assembly::role::Role as Office;
 
+use crate::accounts::account::accounts;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, memberships};
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     #[derive(PartialOrd, Ord)]
@@ -40,22 +40,22 @@ impl Role {
     }
 }
 
-/// One role of one account in one community.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = memberships, treat_none_as_default_value = false)]
-pub struct Membership {
-    pub community_id: CommunityId,
-    pub account_id: AccountId,
-    pub role: Role,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The names of the buildings assigned to a canvasser, as a JSON array.
-    pub buildings: String,
-    /// Whether the person works for the property management company.
-    pub property_staff: bool,
-    /// The account that granted the role; `None` if it was granted on the command line.
-    pub granted_by: Option<AccountId>,
-    pub granted_at: Timestamp,
+table! {
+    /// One role of one account in one community.
+    pub struct Membership in memberships (community_id, account_id, role) {
+        pub community_id: CommunityId,
+        pub account_id: AccountId,
+        pub role: Role,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The names of the buildings assigned to a canvasser, as a JSON array.
+        pub buildings: String,
+        /// Whether the person works for the property management company.
+        pub property_staff: bool,
+        /// The account that granted the role; `None` if it was granted on the command line.
+        pub granted_by: Option<AccountId>,
+        pub granted_at: Timestamp,
+    }
 }
 
 /// A row of the staff list.
@@ -65,6 +65,9 @@ pub struct StaffRow {
     pub login: String,
     pub name: String,
 }
+
+diesel::joinable!(memberships -> accounts (account_id));
+diesel::allow_tables_to_appear_in_same_query!(memberships, accounts);
 
 /// Inserts a membership. Returns `StoreError::Duplicate` if the account already has this role.
 pub fn add(conn: &mut Connection, membership: &Membership) -> Result<()> {

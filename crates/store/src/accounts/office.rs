@@ -1,10 +1,11 @@
 //! Subdistrict offices (街道) and districts (区), and their staff.
 
+use crate::accounts::account::accounts;
+use crate::accounts::community::communities;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, communities, office_staff, offices};
 use crate::ids::{AccountId, OfficeId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     pub enum OfficeKind {
@@ -15,20 +16,21 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = offices, treat_none_as_default_value = false)]
-pub struct Office {
-    /// UUIDv7.
-    pub id: OfficeId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub kind: OfficeKind,
-    pub name: String,
-    /// The district of a subdistrict office.
-    pub district_id: Option<OfficeId>,
-    pub created_at: Timestamp,
-    /// The address that owners can visit. Empty if unknown.
-    pub address: String,
+table! {
+    #[derive(Debug)]
+    pub struct Office in offices (id) {
+        /// UUIDv7.
+        pub id: OfficeId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub kind: OfficeKind,
+        pub name: String,
+        /// The district of a subdistrict office.
+        pub district_id: Option<OfficeId>,
+        pub created_at: Timestamp,
+        /// The address that owners can visit. Empty if unknown.
+        pub address: String,
+    }
 }
 
 /// An account of an office's staff.
@@ -38,6 +40,17 @@ pub struct OfficeAccount {
     pub login: String,
     pub name: String,
 }
+
+diesel::table! {
+    office_staff (office_id, account_id) {
+        office_id -> Text,
+        account_id -> Text,
+        granted_at -> BigInt,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(office_staff, accounts);
+diesel::allow_tables_to_appear_in_same_query!(office_staff, offices);
 
 pub fn add(conn: &mut Connection, office: &Office) -> Result<()> {
     diesel::insert_into(offices::table).values(office).execute(conn)?;

@@ -1,9 +1,9 @@
 //! API tokens.
 
+use self::program_tokens::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::program_tokens::{self, dsl};
 use crate::ids::{AccountId, ProgramTokenId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What an API token can be used for.
@@ -22,22 +22,22 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = program_tokens, treat_none_as_default_value = false)]
-pub struct ProgramToken {
-    /// UUIDv7.
-    pub id: ProgramTokenId,
-    pub account_id: AccountId,
-    /// SHA-256 of the token, hexadecimal.
-    pub digest: String,
-    /// A label for the client that uses the token.
-    pub name: String,
-    pub created_at: Timestamp,
-    /// When its use was last recorded.
-    pub used_at: Option<Timestamp>,
-    pub revoked_at: Option<Timestamp>,
-    pub scope: TokenScope,
-    pub expires_at: Option<Timestamp>,
+table! {
+    pub struct ProgramToken in program_tokens (id) {
+        /// UUIDv7.
+        pub id: ProgramTokenId,
+        pub account_id: AccountId,
+        /// SHA-256 of the token, hexadecimal.
+        pub digest: String,
+        /// A label for the client that uses the token.
+        pub name: String,
+        pub created_at: Timestamp,
+        /// When its use was last recorded.
+        pub used_at: Option<Timestamp>,
+        pub revoked_at: Option<Timestamp>,
+        pub scope: TokenScope,
+        pub expires_at: Option<Timestamp>,
+    }
 }
 
 pub fn add(conn: &mut Connection, token: &ProgramToken) -> Result<()> {

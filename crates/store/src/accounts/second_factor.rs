@@ -1,8 +1,15 @@
 //! The switch for staff two-factor authentication, which is on if the table has a row.
 
+use self::second_factor::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::second_factor::{self, dsl};
 use crate::{Connection, Result, Timestamp};
+
+diesel::table! {
+    second_factor (id) {
+        id -> Text,
+        turned_on_at -> BigInt,
+    }
+}
 
 pub fn is_on(conn: &mut Connection) -> Result<bool> {
     Ok(second_factor::table.count().get_result::<i64>(conn)? > 0)

@@ -1,40 +1,44 @@
 //! Staff sessions and their refresh tokens.
 
 use crate::base::prelude::*;
-use crate::base::schema::{refresh_tokens, sessions};
 use crate::ids::{AccountId, SessionId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// Why a session ended before it expired.
     pub enum SessionEndReason { SignedOut, TokenReused, PasswordChanged }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sessions, treat_none_as_default_value = false)]
-pub struct Session {
-    /// UUIDv7.
-    pub id: SessionId,
-    pub account_id: AccountId,
-    /// When it began.
-    pub created_at: Timestamp,
-    /// When the session expires. Refreshing it does not extend this time.
-    pub expires_at: Timestamp,
-    /// Why the session ended before it expired.
-    pub ended: Option<SessionEndReason>,
-    /// The id of the known browser or API token that was used to sign in.
-    pub credential_id: Option<String>,
+table! {
+    pub struct Session in sessions (id) {
+        /// UUIDv7.
+        pub id: SessionId,
+        pub account_id: AccountId,
+        /// When it began.
+        pub created_at: Timestamp,
+        /// When the session expires. Refreshing it does not extend this time.
+        pub expires_at: Timestamp,
+        /// Why the session ended before it expired.
+        pub ended: Option<SessionEndReason>,
+        /// The id of the known browser or API token that was used to sign in.
+        pub credential_id: Option<String>,
+    }
 }
 
-/// A single-use refresh token, with which a session gets a new access token.
-#[derive(Insertable)]
-#[diesel(table_name = refresh_tokens, treat_none_as_default_value = false)]
-pub struct RefreshToken {
-    /// SHA-256 of the token, hexadecimal.
-    pub digest: String,
-    pub session_id: SessionId,
-    pub expires_at: Timestamp,
+table! {
+    /// A single-use refresh token, with which a session gets a new access token.
+    pub struct RefreshToken in refresh_tokens (digest) {
+        /// SHA-256 of the token, hexadecimal.
+        pub digest: String,
+        pub session_id: SessionId,
+        pub expires_at: Timestamp,
+    }
+    other columns {
+        used_at: Option<Timestamp>,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(refresh_tokens, sessions);
 
 pub fn add(conn: &mut Connection, session: &Session) -> Result<()> {
     diesel::insert_into(sessions::table).values(session).execute(conn)?;

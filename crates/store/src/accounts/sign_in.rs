@@ -1,9 +1,9 @@
 //! The log of sign-ins.
 
+use self::sign_ins::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::sign_ins::{self, dsl};
 use crate::ids::{AccountId, SessionId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// An event in an account's sign-in history.
@@ -31,21 +31,22 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sign_ins, treat_none_as_default_value = false)]
-pub struct SignIn {
-    /// UUIDv7.
-    pub id: String,
-    /// `None` if the login does not exist. The input is not stored, because it might be a password.
-    pub account_id: Option<AccountId>,
-    pub at: Timestamp,
-    pub event: SignInEvent,
-    /// Whether the client identified itself as a browser.
-    pub from_browser: bool,
-    /// JSON with the network address and the client's name, encrypted.
-    pub origin: String,
-    /// The session that was opened.
-    pub session_id: Option<SessionId>,
+table! {
+    pub struct SignIn in sign_ins (id) {
+        /// UUIDv7.
+        pub id: String,
+        /// `None` if the login does not exist. The input is not stored, because it might be a
+        /// password.
+        pub account_id: Option<AccountId>,
+        pub at: Timestamp,
+        pub event: SignInEvent,
+        /// Whether the client identified itself as a browser.
+        pub from_browser: bool,
+        /// JSON with the network address and the client's name, encrypted.
+        pub origin: String,
+        /// The session that was opened.
+        pub session_id: Option<SessionId>,
+    }
 }
 
 pub fn add(conn: &mut Connection, row: &SignIn) -> Result<()> {

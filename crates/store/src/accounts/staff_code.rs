@@ -1,22 +1,22 @@
 //! One-time codes for staff accounts. Unlike owners' codes, they do not belong to a community.
 
+use self::staff_codes::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::code_limits;
-use crate::base::schema::staff_codes::{self, dsl};
-use crate::{Connection, Result, Timestamp, column_plus, plus_one};
+use crate::owners::code::code_limits;
+use crate::{Connection, Result, Timestamp, column_plus, plus_one, table};
 
-/// Both digests are computed with a secret key.
-#[derive(Insertable)]
-#[diesel(table_name = staff_codes, treat_none_as_default_value = false)]
-pub struct StaffCode {
-    /// UUIDv7.
-    pub id: String,
-    /// Digest of the account, and of the phone that got the code.
-    pub recipient_digest: String,
-    pub digest: String,
-    /// Number of attempts to enter the code.
-    pub attempts: i64,
-    pub expires_at: Timestamp,
+table! {
+    /// Both digests are computed with a secret key.
+    pub struct StaffCode in staff_codes (id) {
+        /// UUIDv7.
+        pub id: String,
+        /// Digest of the account, and of the phone that got the code.
+        pub recipient_digest: String,
+        pub digest: String,
+        /// Number of attempts to enter the code.
+        pub attempts: i64,
+        pub expires_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {

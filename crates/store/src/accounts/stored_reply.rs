@@ -1,23 +1,22 @@
 //! Stored replies for `Idempotency-Key`.
 
 use crate::base::prelude::*;
-use crate::base::schema::answers;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A response that is stored for an idempotency key.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = answers, treat_none_as_default_value = false)]
-pub struct ReplyRow {
-    /// The account that owns the idempotency key.
-    pub scope: String,
-    /// Digest of the idempotency key that the client chose.
-    pub key: String,
-    /// Digest of method, route and body.
-    pub request_digest: String,
-    /// The encrypted reply.
-    pub answer: String,
-    /// When it was sent.
-    pub created_at: Timestamp,
+table! {
+    /// A response that is stored for an idempotency key.
+    pub struct ReplyRow in answers (scope, key) {
+        /// The account that owns the idempotency key.
+        pub scope: String,
+        /// Digest of the idempotency key that the client chose.
+        pub key: String,
+        /// Digest of method, route and body.
+        pub request_digest: String,
+        /// The encrypted reply.
+        pub answer: String,
+        /// When it was sent.
+        pub created_at: Timestamp,
+    }
 }
 
 /// Stores a reply. Returns `StoreError::Duplicate` if a concurrent request with the same key stored

@@ -1,31 +1,32 @@
 //! Webhooks, and how far each one has got in its community's feed.
 
+use crate::accounts::feed::feeds;
 use crate::base::prelude::*;
-use crate::base::schema::{feeds, webhooks};
 use crate::ids::{CommunityId, WebhookId};
-use crate::{Connection, Result, TimeDelta, Timestamp, plus_one};
+use crate::{Connection, Result, TimeDelta, Timestamp, plus_one, table};
 
-#[derive(Queryable, Selectable, Insertable, Clone)]
-#[diesel(table_name = webhooks, treat_none_as_default_value = false)]
-pub struct Webhook {
-    pub id: WebhookId,
-    pub community_id: CommunityId,
-    /// The URL and the signing secret, as encrypted JSON.
-    pub sealed: String,
-    /// The URL's scheme, host and port.
-    pub origin: String,
-    pub created_at: Timestamp,
-    pub delivered_position: i64,
-    /// The earliest time of the next attempt. `None` after the receiver has answered 410.
-    pub due_at: Option<Timestamp>,
-    /// The number of attempts that have begun, which identifies the holder of the lease.
-    pub attempts: i64,
-    pub leased_until: Option<Timestamp>,
-    /// The number of failed attempts since the last delivery.
-    pub failures: i64,
-    pub failing_since: Option<Timestamp>,
-    /// Why the last attempt failed, such as `HTTP 503`.
-    pub failure: Option<String>,
+table! {
+    #[derive(Clone)]
+    pub struct Webhook in webhooks (id) {
+        pub id: WebhookId,
+        pub community_id: CommunityId,
+        /// The URL and the signing secret, as encrypted JSON.
+        pub sealed: String,
+        /// The URL's scheme, host and port.
+        pub origin: String,
+        pub created_at: Timestamp,
+        pub delivered_position: i64,
+        /// The earliest time of the next attempt. `None` after the receiver has answered 410.
+        pub due_at: Option<Timestamp>,
+        /// The number of attempts that have begun, which identifies the holder of the lease.
+        pub attempts: i64,
+        pub leased_until: Option<Timestamp>,
+        /// The number of failed attempts since the last delivery.
+        pub failures: i64,
+        pub failing_since: Option<Timestamp>,
+        /// Why the last attempt failed, such as `HTTP 503`.
+        pub failure: Option<String>,
+    }
 }
 
 /// The longest waits that can be stored. A time that is further away was written by a clock that
@@ -35,6 +36,8 @@ pub struct LongestWaits {
     pub pause: TimeDelta,
     pub lease: TimeDelta,
 }
+
+diesel::allow_tables_to_appear_in_same_query!(webhooks, feeds);
 
 /// The condition that a webhook is neither paused nor leased.
 macro_rules! is_free {

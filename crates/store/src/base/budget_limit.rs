@@ -1,8 +1,8 @@
 //! The limits that an operator has set on the System page.
 
+use self::budget_limits::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::budget_limits::{self, dsl};
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 /// Used instead of a community's id in rows that apply to the whole service.
 pub const SERVICE_SCOPE: &str = "service";
@@ -21,13 +21,13 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = budget_limits)]
-pub struct StoredLimit {
-    /// A community's id, or [`SERVICE_SCOPE`].
-    pub scope: String,
-    pub name: LimitName,
-    pub amount: i64,
+table! {
+    pub struct StoredLimit in budget_limits (scope, name) {
+        /// A community's id, or [`SERVICE_SCOPE`].
+        pub scope: String,
+        pub name: LimitName,
+        pub amount: i64,
+    }
 }
 
 /// The limits of the service and of one community.

@@ -1,7 +1,7 @@
 //! Stores the latest clock time that the service has observed.
 
+use self::clock::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::clock::dsl;
 use crate::{Connection, Result, TimeDelta, Timestamp};
 
 /// Id of the table's only row.
@@ -9,6 +9,14 @@ const ROW_ID: i64 = 1;
 
 /// How far a parallel request, or another instance, may be ahead of this request's time.
 const TOLERANCE: TimeDelta = TimeDelta::minutes(1);
+
+diesel::table! {
+    clock (id) {
+        id -> BigInt,
+        seen_at -> BigInt,
+        doubted_from -> Nullable<BigInt>,
+    }
+}
 
 /// A stored time that is later than this was written before the clock was put back. A lock that
 /// began then is ignored, because it would last for as long as the clock had been ahead.

@@ -1,10 +1,9 @@
 //! Stored photos and scans.
 
 use crate::base::prelude::*;
-use crate::base::schema::{file_contents, files};
 use crate::base::stored_bytes;
 use crate::ids::{CommunityId, FileId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kind of object that a file belongs to.
@@ -26,27 +25,34 @@ impl StoredMediaType {
     }
 }
 
-/// A file's metadata, without its content.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = files, treat_none_as_default_value = false)]
-pub struct File {
-    /// UUIDv7.
-    pub id: FileId,
-    pub community_id: CommunityId,
-    /// The kind of object that the file belongs to. The migration lists the allowed values.
-    pub owner_kind: OwnerKind,
-    /// The id of the object that the file belongs to.
-    pub owner_id: String,
-    /// Position among the object's files, from 0.
-    pub place: i64,
-    /// MIME type.
-    pub media: StoredMediaType,
-    pub bytes: i64,
-    /// SHA-256 of the file's content, hexadecimal.
-    pub digest: String,
-    pub created_at: Timestamp,
-    /// When the file will be deleted.
-    pub expires_at: Option<Timestamp>,
+table! {
+    /// A file's metadata, without its content.
+    pub struct File in files (id) {
+        /// UUIDv7.
+        pub id: FileId,
+        pub community_id: CommunityId,
+        /// The kind of object that the file belongs to. The migration lists the allowed values.
+        pub owner_kind: OwnerKind,
+        /// The id of the object that the file belongs to.
+        pub owner_id: String,
+        /// Position among the object's files, from 0.
+        pub place: i64,
+        /// MIME type.
+        pub media: StoredMediaType,
+        pub bytes: i64,
+        /// SHA-256 of the file's content, hexadecimal.
+        pub digest: String,
+        pub created_at: Timestamp,
+        /// When the file will be deleted.
+        pub expires_at: Option<Timestamp>,
+    }
+}
+
+diesel::table! {
+    file_contents (id) {
+        id -> Text,
+        sealed -> Text,
+    }
 }
 
 /// Inserts a file with its content. Returns `StoreError::Duplicate` if another file already has the

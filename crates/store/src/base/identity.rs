@@ -5,8 +5,8 @@ use diesel::connection::SimpleConnection as _;
 use diesel::dsl::sql;
 use diesel::sql_types::{Integer, Text};
 
+use self::database_identity::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::database_identity::dsl;
 use crate::{Connection, Result};
 
 /// Id of the table's only row.
@@ -66,6 +66,15 @@ pub enum IdentityChange {
 struct UserVersion {
     #[diesel(sql_type = Integer)]
     user_version: i32,
+}
+
+diesel::table! {
+    database_identity (id) {
+        id -> BigInt,
+        cluster -> Text,
+        tables -> Text,
+        timeline -> Text,
+    }
 }
 
 /// Compares the stored identity with the result of [`Identity::query`].

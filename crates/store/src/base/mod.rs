@@ -1,4 +1,4 @@
-//! Shared database infrastructure: connections, the schema, migrations and column types.
+//! Shared database infrastructure: connections, migrations, table declarations and column types.
 
 pub mod budget_limit;
 pub mod catalog;
@@ -17,11 +17,11 @@ pub(super) mod pool;
 pub(super) mod postgres;
 pub(super) mod prelude;
 pub mod public_url;
-pub(super) mod schema;
 pub mod search;
 pub mod size;
 pub(super) mod storage;
 pub mod stored_bytes;
+pub(super) mod table;
 pub(super) mod text;
 pub(crate) mod time;
 pub(super) mod together;

@@ -3,12 +3,18 @@
 use diesel::connection::SimpleConnection as _;
 
 use crate::base::prelude::*;
-use crate::base::schema::public_url;
 use crate::{Connection, Result};
 
 /// Two instances may start at once, and neither must fail.
 const ENSURE_ROW_SQL: &str =
     "INSERT INTO public_url (id, url) VALUES (1, '') ON CONFLICT DO NOTHING";
+
+diesel::table! {
+    public_url (id) {
+        id -> BigInt,
+        url -> Text,
+    }
+}
 
 /// Returns `None` if no service has saved its URL yet.
 pub fn load(conn: &mut Connection) -> Result<Option<String>> {

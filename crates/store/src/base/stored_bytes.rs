@@ -5,12 +5,15 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
+use self::stored_bytes::dsl;
+use crate::accounts::community::communities;
+use crate::base::file::files;
 use crate::base::prelude::*;
-use crate::base::schema::stored_bytes::{self, dsl};
-use crate::base::schema::{communities, door_photos, files, roll_imports, roll_units};
 use crate::ids::{CommunityId, PollId};
-use crate::owners::roll_import::ImportStatus;
-use crate::{Connection, Result, column_plus};
+use crate::owners::roll_import::{ImportStatus, roll_imports};
+use crate::owners::roll_unit::roll_units;
+use crate::voting::visit::door_photos;
+use crate::{Connection, Result, column_plus, table};
 
 // Both engines take `octet_length` from the row's header, without reading the value.
 const PHOTO_BYTES_SQL: &str = "CAST(coalesce(sum(octet_length(sealed) * 3 / 4), 0) AS BIGINT)";
@@ -20,13 +23,13 @@ const FILE_BYTES_SQL: &str = "CAST(coalesce(sum(bytes), 0) AS BIGINT)";
 /// The nominal size of a roll row, which is about that of a flat with two owners.
 pub const UNIT_BYTES: usize = 512;
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = stored_bytes)]
-pub struct StoredBytes {
-    pub community_id: CommunityId,
-    pub bytes: i64,
-    /// The community's usage when quotas were introduced.
-    pub initial_bytes: i64,
+table! {
+    pub struct StoredBytes in stored_bytes (community_id) {
+        pub community_id: CommunityId,
+        pub bytes: i64,
+        /// The community's usage when quotas were introduced.
+        pub initial_bytes: i64,
+    }
 }
 
 /// Returns the community whose quotas apply. For a rehearsal, this is the real community.

@@ -4,41 +4,46 @@ use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::board_entries;
 use crate::ids::{BoardEntryId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::{Connection, Result, Timestamp, column_enum, load_where_in, table};
 
 column_enum! {
     /// Whether an entry or its files were taken down.
     pub enum EntryState { Posted, FilesTakenDown, TakenDown }
 }
 
-/// An entry without its content.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = board_entries, treat_none_as_default_value = false)]
-pub struct BoardEntryRow {
-    /// UUIDv7.
-    pub id: BoardEntryId,
-    pub community_id: CommunityId,
-    /// The entry's number. Each community counts from 1, and skips numbers only after a restore.
-    pub number: i64,
-    pub kind: EntryKind,
-    pub state: EntryState,
-    /// Empty once the entry is taken down, unless the service wrote it.
-    pub title: String,
-    /// SHA-256 of the content, hexadecimal.
-    pub digest: String,
-    /// The id of the entry that this one replaces.
-    pub corrects: Option<BoardEntryId>,
-    pub posted_at: Timestamp,
-    pub taken_down_at: Option<Timestamp>,
-    pub origin: Origin,
-    /// The role that entered it on behalf of the issuing body (代录).
-    pub relayed_by: Option<Enterer>,
-    /// What stays public of an entry that was taken down, as JSON.
-    pub remainder: Option<String>,
-    /// The cancellations and delays that it announces, as JSON. `None` if its author did not say.
-    pub poll_news: Option<String>,
+table! {
+    /// An entry without its content.
+    #[derive(Debug, Clone)]
+    pub struct BoardEntryRow in board_entries (id) {
+        /// UUIDv7.
+        pub id: BoardEntryId,
+        pub community_id: CommunityId,
+        /// The entry's number. Each community counts from 1, and skips numbers only after a
+        /// restore.
+        pub number: i64,
+        pub kind: EntryKind,
+        pub state: EntryState,
+        /// Empty once the entry is taken down, unless the service wrote it.
+        pub title: String,
+        /// SHA-256 of the content, hexadecimal.
+        pub digest: String,
+        /// The id of the entry that this one replaces.
+        pub corrects: Option<BoardEntryId>,
+        pub posted_at: Timestamp,
+        pub taken_down_at: Option<Timestamp>,
+        pub origin: Origin,
+        /// The role that entered it on behalf of the issuing body (代录).
+        pub relayed_by: Option<Enterer>,
+        /// What stays public of an entry that was taken down, as JSON.
+        pub remainder: Option<String>,
+        /// The cancellations and delays that it announces, as JSON. `None` if its author did not
+        /// say.
+        pub poll_news: Option<String>,
+    }
+    other columns {
+        content: Option<String>,
+    }
 }
 
 impl BoardEntryRow {

@@ -2,7 +2,6 @@
 //! restore.
 
 use crate::base::prelude::*;
-use crate::base::schema::board_marks;
 use crate::ids::CommunityId;
 use crate::{Connection, Result, Timestamp};
 
@@ -13,6 +12,15 @@ pub struct BoardMark {
     pub is_restore: bool,
     /// `None` until the service has opened the database.
     pub at: Option<Timestamp>,
+}
+
+diesel::table! {
+    board_marks (community_id, next_number) {
+        community_id -> Text,
+        next_number -> BigInt,
+        is_restore -> Bool,
+        at -> Nullable<BigInt>,
+    }
 }
 
 /// The marks of a community's board, oldest first.

@@ -1,9 +1,8 @@
 //! Ticks: records that somebody has marked a legal duty as done.
 
 use crate::base::prelude::*;
-use crate::base::schema::duty_ticks;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The owner of a list of duties. The committee and the supervisor can each tick only their own
@@ -11,15 +10,15 @@ column_enum! {
     pub enum DutyHolder { Committee, Supervisor }
 }
 
-#[derive(Insertable)]
-#[diesel(table_name = duty_ticks, treat_none_as_default_value = false)]
-pub struct DutyTick {
-    pub community_id: CommunityId,
-    pub party: DutyHolder,
-    pub duty: String,
-    pub subject: String,
-    pub ticked_by: AccountId,
-    pub ticked_at: Timestamp,
+table! {
+    pub struct DutyTick in duty_ticks (community_id, party, duty, subject) {
+        pub community_id: CommunityId,
+        pub party: DutyHolder,
+        pub duty: String,
+        pub subject: String,
+        pub ticked_by: AccountId,
+        pub ticked_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, tick: &DutyTick) -> Result<()> {

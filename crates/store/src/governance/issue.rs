@@ -6,12 +6,13 @@ use diesel::IntoSql as _;
 use diesel::dsl::{count_star, max, min};
 use diesel::sql_types::Bool;
 
-use crate::base::file::OwnerKind;
+use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
-use crate::base::schema::{files, issues};
 use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::upkeep::task::Backlog;
-use crate::{Connection, Result, StoredDate, Timestamp, column_enum, load_where_in, plus_one};
+use crate::{
+    Connection, Result, StoredDate, Timestamp, column_enum, load_where_in, plus_one, table,
+};
 
 /// Matches the `handling` of an issue with a reply that awaits approval. A reply's text cannot
 /// match, because its quotation marks are escaped.
@@ -43,40 +44,41 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = issues, treat_none_as_default_value = false)]
-pub struct Issue {
-    /// UUIDv7.
-    pub id: IssueId,
-    pub community_id: CommunityId,
-    /// The id of the named list, if the issue is an objection to one.
-    pub list_id: Option<NamedListId>,
-    /// The issue's number. Each community counts from 1, in order of arrival.
-    pub number: i64,
-    /// Row version, incremented on every update by staff and every addition.
-    pub version: i64,
-    /// When the issue was submitted.
-    pub at: Timestamp,
-    /// The reporter's masked name, such as `王**`.
-    pub masked_name: String,
-    /// The reporter's name, room and contact, and any replies that await approval, as encrypted
-    /// JSON.
-    pub person: String,
-    /// The reporter's text, encrypted.
-    pub text: String,
-    /// SHA-256 of the secret that lets the reporter add photos, hexadecimal.
-    pub secret_digest: String,
-    pub state: IssueState,
-    pub party: Option<Party>,
-    /// The deadline for the answer.
-    pub due: StoredDate,
-    /// A summary that can be published.
-    pub summary: Option<String>,
-    /// The replies, the links and the details that the reporter shares with the property company,
-    /// as JSON.
-    pub handling: String,
-    /// When `person`, `text` and the photos will be erased. `None` after the erasure.
-    pub erase_at: Option<Timestamp>,
+table! {
+    #[derive(Debug)]
+    pub struct Issue in issues (id) {
+        /// UUIDv7.
+        pub id: IssueId,
+        pub community_id: CommunityId,
+        /// The id of the named list, if the issue is an objection to one.
+        pub list_id: Option<NamedListId>,
+        /// The issue's number. Each community counts from 1, in order of arrival.
+        pub number: i64,
+        /// Row version, incremented on every update by staff and every addition.
+        pub version: i64,
+        /// When the issue was submitted.
+        pub at: Timestamp,
+        /// The reporter's masked name, such as `王**`.
+        pub masked_name: String,
+        /// The reporter's name, room and contact, and any replies that await approval, as encrypted
+        /// JSON.
+        pub person: String,
+        /// The reporter's text, encrypted.
+        pub text: String,
+        /// SHA-256 of the secret that lets the reporter add photos, hexadecimal.
+        pub secret_digest: String,
+        pub state: IssueState,
+        pub party: Option<Party>,
+        /// The deadline for the answer.
+        pub due: StoredDate,
+        /// A summary that can be published.
+        pub summary: Option<String>,
+        /// The replies, the links and the details that the reporter shares with the property
+        /// company, as JSON.
+        pub handling: String,
+        /// When `person`, `text` and the photos will be erased. `None` after the erasure.
+        pub erase_at: Option<Timestamp>,
+    }
 }
 
 /// Selects which of a community's issues a query reads.
@@ -91,6 +93,8 @@ pub enum IssueScope<'s> {
     /// The issues that are assigned to this party.
     Party(Party),
 }
+
+diesel::allow_tables_to_appear_in_same_query!(issues, files);
 
 /// The number for a new issue. The community must be locked.
 pub fn next_number(conn: &mut Connection, community: &CommunityId) -> Result<i64> {

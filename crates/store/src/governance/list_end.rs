@@ -1,22 +1,29 @@
 //! The signed tallies of named lists, and records of which responses survived a database restore.
 
 use crate::base::prelude::*;
-use crate::base::schema::{list_ends, list_restores};
 use crate::ids::{BoardEntryId, NamedListId};
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = list_ends, treat_none_as_default_value = false)]
-pub struct EndRow {
-    /// The list's id.
-    pub id: NamedListId,
-    /// Leaf 0, as JSON.
-    pub opening: String,
-    /// The hash of each response by its number, as JSON.
-    pub hashes: String,
-    pub note: String,
-    /// The board entry that announces this tally.
-    pub entry_id: Option<BoardEntryId>,
+table! {
+    pub struct EndRow in list_ends (id) {
+        /// The list's id.
+        pub id: NamedListId,
+        /// Leaf 0, as JSON.
+        pub opening: String,
+        /// The hash of each response by its number, as JSON.
+        pub hashes: String,
+        pub note: String,
+        /// The board entry that announces this tally.
+        pub entry_id: Option<BoardEntryId>,
+    }
+}
+
+diesel::table! {
+    list_restores (list_id, next_number) {
+        list_id -> Text,
+        next_number -> BigInt,
+        kept -> BigInt,
+    }
 }
 
 pub fn add(conn: &mut Connection, end: &EndRow) -> Result<()> {

@@ -1,18 +1,17 @@
 //! The split of a recorded vote's cost between the flats that pay.
 
 use crate::base::prelude::*;
-use crate::base::schema::list_shares;
 use crate::ids::NamedListId;
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
-/// The cost shares of one named list.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = list_shares, treat_none_as_default_value = false)]
-pub struct ListShares {
-    /// The list's id.
-    pub id: NamedListId,
-    pub summary: String,
-    pub payers: Option<String>,
+table! {
+    /// The cost shares of one named list.
+    pub struct ListShares in list_shares (id) {
+        /// The list's id.
+        pub id: NamedListId,
+        pub summary: String,
+        pub payers: Option<String>,
+    }
 }
 
 pub fn find(conn: &mut Connection, list: &NamedListId) -> Result<Option<ListShares>> {

@@ -1,9 +1,8 @@
 //! The meetings of owners' committees.
 
 use crate::base::prelude::*;
-use crate::base::schema::meetings;
 use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
-use crate::{Connection, Result, StoredDate, Timestamp, column_enum};
+use crate::{Connection, Result, StoredDate, Timestamp, column_enum, table};
 
 column_enum! {
     pub enum MeetingState {
@@ -18,26 +17,30 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = meetings, treat_none_as_default_value = false)]
-pub struct MeetingRow {
-    /// UUIDv7.
-    pub id: MeetingId,
-    pub community_id: CommunityId,
-    pub term_id: TermId,
-    pub version: i64,
-    pub state: MeetingState,
-    pub day: StoredDate,
-    /// Time, place and agenda, as JSON.
-    pub plan: String,
-    /// The minutes, as encrypted JSON.
-    pub minutes: Option<String>,
-    /// The day on which the agenda was posted.
-    pub called_on: Option<StoredDate>,
-    pub agenda_entry: Option<BoardEntryId>,
-    /// The id of the board entry that announces the resolutions or the cancellation.
-    pub notice_entry: Option<BoardEntryId>,
-    pub created_at: Timestamp,
+table! {
+    #[derive(AsChangeset)]
+    pub struct MeetingRow in meetings (id) {
+        /// UUIDv7.
+        pub id: MeetingId,
+        #[diesel(skip_update)]
+        pub community_id: CommunityId,
+        #[diesel(skip_update)]
+        pub term_id: TermId,
+        pub version: i64,
+        pub state: MeetingState,
+        pub day: StoredDate,
+        /// Time, place and agenda, as JSON.
+        pub plan: String,
+        /// The minutes, as encrypted JSON.
+        pub minutes: Option<String>,
+        /// The day on which the agenda was posted.
+        pub called_on: Option<StoredDate>,
+        pub agenda_entry: Option<BoardEntryId>,
+        /// The id of the board entry that announces the resolutions or the cancellation.
+        pub notice_entry: Option<BoardEntryId>,
+        #[diesel(skip_update)]
+        pub created_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
@@ -95,17 +98,7 @@ pub fn list_held(
 
 /// Saves a changed meeting. The community must be locked.
 pub fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
-    let change = (
-        meetings::version.eq(row.version),
-        meetings::state.eq(row.state),
-        meetings::day.eq(row.day),
-        meetings::plan.eq(&row.plan),
-        meetings::minutes.eq(&row.minutes),
-        meetings::called_on.eq(row.called_on),
-        meetings::agenda_entry.eq(&row.agenda_entry),
-        meetings::notice_entry.eq(&row.notice_entry),
-    );
-    diesel::update(meetings::table.find(&row.id)).set(change).execute(conn)?;
+    diesel::update(meetings::table.find(&row.id)).set(row).execute(conn)?;
     Ok(())
 }
 

@@ -5,10 +5,9 @@ use diesel::dsl::{count_star, max, min};
 use yepiao_assembly::list::Purpose;
 
 use crate::base::prelude::*;
-use crate::base::schema::{list_comments, list_lines, list_tables, named_lists};
 use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::upkeep::task::Backlog;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in, table};
 
 column_enum! {
     /// The state of a list in the database. There is no `Open`: a published list is open from
@@ -16,69 +15,84 @@ column_enum! {
     pub enum StoredListState { Draft, Published, Closed, Cancelled }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = named_lists, treat_none_as_default_value = false)]
-pub struct ListRow {
-    /// UUIDv7.
-    pub id: NamedListId,
-    pub community_id: CommunityId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub purpose: Purpose,
-    pub state: StoredListState,
-    /// Title, text, questions and other settings, as JSON.
-    pub content: String,
-    /// The roll version at the time of publication. After closing, the version that was used for
-    /// the count.
-    pub roll_id: Option<RollId>,
-    pub opens_at: Option<Timestamp>,
-    /// The deadline for responses. A response at exactly this time is too late.
-    pub closes_at: Option<Timestamp>,
-    /// The staff account that created the list. `None` for a petition, which an owner opens.
-    pub created_by: Option<AccountId>,
-    pub created_at: Timestamp,
-    pub published_at: Option<Timestamp>,
-    /// When the list was closed or cancelled.
-    pub ended_at: Option<Timestamp>,
-    /// The published totals, as JSON.
-    pub figures: Option<String>,
-    pub cancel_reason: Option<String>,
-    /// When late entry ends and the list closes automatically. It is `None` for drafts and
-    /// petitions. For a list published by an older release, it is 0 until the service sets it.
-    pub entry_ends_at: Option<Timestamp>,
+table! {
+    #[derive(AsChangeset)]
+    pub struct ListRow in named_lists (id) {
+        /// UUIDv7.
+        pub id: NamedListId,
+        #[diesel(skip_update)]
+        pub community_id: CommunityId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub purpose: Purpose,
+        pub state: StoredListState,
+        /// Title, text, questions and other settings, as JSON.
+        pub content: String,
+        /// The roll version at the time of publication. After closing, the version that was used
+        /// for the count.
+        pub roll_id: Option<RollId>,
+        pub opens_at: Option<Timestamp>,
+        /// The deadline for responses. A response at exactly this time is too late.
+        pub closes_at: Option<Timestamp>,
+        /// The staff account that created the list. `None` for a petition, which an owner opens.
+        #[diesel(skip_update)]
+        pub created_by: Option<AccountId>,
+        #[diesel(skip_update)]
+        pub created_at: Timestamp,
+        pub published_at: Option<Timestamp>,
+        /// When the list was closed or cancelled.
+        pub ended_at: Option<Timestamp>,
+        /// The published totals, as JSON.
+        pub figures: Option<String>,
+        pub cancel_reason: Option<String>,
+        /// When late entry ends and the list closes automatically. It is `None` for drafts and
+        /// petitions. For a list published by an older release, it is 0 until the service sets it.
+        pub entry_ends_at: Option<Timestamp>,
+    }
 }
 
-/// One response of one voter. The evidence column is left out because it is large.
-#[derive(Clone, Queryable, Selectable)]
-#[diesel(table_name = list_lines)]
-pub struct LineRow {
-    pub id: ListLineId,
-    pub list_id: NamedListId,
-    /// The response's number in its list, from 1, in order of arrival.
-    pub number: i64,
-    /// The voter's key at the time when the response arrived.
-    pub voter: String,
-    /// The voter's names, flats and answers, as encrypted JSON.
-    pub content: String,
-    /// The staff account that entered the response. `None` if an owner or a petition's initiator
-    /// sent it.
-    pub entered_by: Option<AccountId>,
-    pub signed_at: Timestamp,
-    pub recorded_at: Timestamp,
+table! {
+    /// One response of one voter. The evidence column is left out because it is large.
+    #[derive(Clone)]
+    pub struct LineRow in list_lines (id) {
+        pub id: ListLineId,
+        pub list_id: NamedListId,
+        /// The response's number in its list, from 1, in order of arrival.
+        pub number: i64,
+        /// The voter's key at the time when the response arrived.
+        pub voter: String,
+        /// The voter's names, flats and answers, as encrypted JSON.
+        pub content: String,
+        /// The staff account that entered the response. `None` if an owner or a petition's
+        /// initiator sent it.
+        pub entered_by: Option<AccountId>,
+        pub signed_at: Timestamp,
+        pub recorded_at: Timestamp,
+    }
+    other columns {
+        evidence: String,
+    }
 }
 
-/// A comment on a draft. It has the same id and number as the response that contains its text.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = list_comments, treat_none_as_default_value = false)]
-pub struct CommentRow {
-    pub id: ListLineId,
-    pub list_id: NamedListId,
-    pub community_id: CommunityId,
-    pub number: i64,
-    pub paragraph: Option<i64>,
-    pub created_at: Timestamp,
-    /// The staff's answer, as JSON.
-    pub answer: Option<String>,
+table! {
+    /// A comment on a draft. It has the same id and number as the response that contains its text.
+    pub struct CommentRow in list_comments (id) {
+        pub id: ListLineId,
+        pub list_id: NamedListId,
+        pub community_id: CommunityId,
+        pub number: i64,
+        pub paragraph: Option<i64>,
+        pub created_at: Timestamp,
+        /// The staff's answer, as JSON.
+        pub answer: Option<String>,
+    }
+}
+
+diesel::table! {
+    list_tables (id) {
+        id -> Text,
+        sealed -> Text,
+    }
 }
 
 pub fn add(conn: &mut Connection, list: &ListRow) -> Result<()> {
@@ -114,21 +128,7 @@ pub fn list_by_community(conn: &mut Connection, community: &CommunityId) -> Resu
 
 /// Saves all columns that can change. The list must be locked.
 pub fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
-    let change = (
-        named_lists::version.eq(list.version),
-        named_lists::purpose.eq(list.purpose),
-        named_lists::state.eq(list.state),
-        named_lists::content.eq(&list.content),
-        named_lists::roll_id.eq(&list.roll_id),
-        named_lists::opens_at.eq(list.opens_at),
-        named_lists::closes_at.eq(list.closes_at),
-        named_lists::published_at.eq(list.published_at),
-        named_lists::ended_at.eq(list.ended_at),
-        named_lists::figures.eq(&list.figures),
-        named_lists::cancel_reason.eq(&list.cancel_reason),
-        named_lists::entry_ends_at.eq(list.entry_ends_at),
-    );
-    diesel::update(named_lists::table.find(&list.id)).set(change).execute(conn)?;
+    diesel::update(named_lists::table.find(&list.id)).set(list).execute(conn)?;
     Ok(())
 }
 
@@ -164,17 +164,7 @@ pub fn load_overdue_backlog(
 }
 
 pub fn add_response(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) -> Result<()> {
-    let values = (
-        list_lines::id.eq(&line.id),
-        list_lines::list_id.eq(&line.list_id),
-        list_lines::number.eq(line.number),
-        list_lines::voter.eq(&line.voter),
-        list_lines::content.eq(&line.content),
-        list_lines::evidence.eq(sealed_evidence),
-        list_lines::entered_by.eq(&line.entered_by),
-        list_lines::signed_at.eq(line.signed_at),
-        list_lines::recorded_at.eq(line.recorded_at),
-    );
+    let values = (line, list_lines::evidence.eq(sealed_evidence));
     diesel::insert_into(list_lines::table).values(values).execute(conn)?;
     Ok(())
 }

@@ -4,11 +4,19 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{number_floors, poll_counters};
 use crate::ids::CommunityId;
+use crate::voting::poll::poll_counters;
 use crate::{Connection, Result, Timestamp, column_plus};
 
 const MIN_JUMP: i64 = 1000;
+
+diesel::table! {
+    number_floors (community_id) {
+        community_id -> Text,
+        last_issue -> BigInt,
+        last_entry -> BigInt,
+    }
+}
 
 /// Returns the number that new issues must exceed, or 0 if the community was never restored.
 pub(crate) fn last_issue(conn: &mut Connection, community: &CommunityId) -> Result<i64> {

@@ -5,33 +5,54 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::petition::PetitionKind;
 
 use crate::base::prelude::*;
-use crate::base::schema::{
-    petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls,
-};
 use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
-use crate::{Connection, Result, Timestamp, insert_many};
+use crate::voting::poll::polls;
+use crate::voting::poll_origin::poll_origins;
+use crate::{Connection, Result, Timestamp, insert_many, table};
 
-/// A petition. Its phone directory is left out because it is large.
-#[derive(Queryable, Selectable)]
-#[diesel(table_name = petitions)]
-pub struct PetitionRow {
-    /// The petition's id, which is also the id of its named list.
-    pub id: NamedListId,
-    pub community_id: CommunityId,
-    pub kind: PetitionKind,
-    /// The community's rule set when the petition began.
-    pub place: String,
-    /// JSON of the [`PetitionRules`](yepiao_assembly::petition::PetitionRules) that applied when
-    /// the petition began.
-    pub rules: String,
-    /// Keyed digest of the initiator's phone. `None` once the names are erased.
-    pub initiator: Option<String>,
-    pub handed_in_at: Option<Timestamp>,
-    /// Tokens issued to the initiator before this time are invalid.
-    pub passes_from: Timestamp,
-    /// Whether the cookie of the browser that started the petition no longer works.
-    pub cookie_revoked: bool,
+table! {
+    /// A petition. Its phone directory is left out because it is large.
+    pub struct PetitionRow in petitions (id) {
+        /// The petition's id, which is also the id of its named list.
+        pub id: NamedListId,
+        pub community_id: CommunityId,
+        pub kind: PetitionKind,
+        /// The community's rule set when the petition began.
+        pub place: String,
+        /// JSON of the [`PetitionRules`](yepiao_assembly::petition::PetitionRules) that applied
+        /// when the petition began.
+        pub rules: String,
+        /// Keyed digest of the initiator's phone. `None` once the names are erased.
+        pub initiator: Option<String>,
+        pub handed_in_at: Option<Timestamp>,
+        /// Tokens issued to the initiator before this time are invalid.
+        pub passes_from: Timestamp,
+        /// Whether the cookie of the browser that started the petition no longer works.
+        pub cookie_revoked: bool,
+    }
+    other columns {
+        directory: Option<String>,
+        unknown_names: i64,
+        unknown_names_since: Timestamp,
+    }
 }
+
+diesel::table! {
+    petition_tallies (id) {
+        id -> Text,
+        sealed -> Text,
+    }
+}
+
+diesel::table! {
+    petition_readings (petition_id, account_id) {
+        petition_id -> Text,
+        account_id -> Text,
+        read_at -> BigInt,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
 
 pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&str>) -> Result<()> {
     let values = (
@@ -66,13 +87,13 @@ pub fn find_directory(conn: &mut Connection, id: &NamedListId) -> Result<Option<
         .flatten())
 }
 
-/// A part of a petition's copy of the phone numbers.
-#[derive(Insertable)]
-#[diesel(table_name = petition_phones, treat_none_as_default_value = false)]
-pub struct PhonesRow {
-    pub id: String,
-    pub petition_id: NamedListId,
-    pub sealed: String,
+table! {
+    /// A part of a petition's copy of the phone numbers.
+    pub struct PhonesRow in petition_phones (id) {
+        pub id: String,
+        pub petition_id: NamedListId,
+        pub sealed: String,
+    }
 }
 
 pub fn add_phones(conn: &mut Connection, parts: &[PhonesRow]) -> Result<()> {

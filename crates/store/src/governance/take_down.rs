@@ -3,9 +3,8 @@
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::take_downs;
 use crate::ids::{AccountId, CommunityId, TakeDownId};
-use crate::{Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::{Connection, Result, Timestamp, column_enum, load_where_in, table};
 
 column_enum! {
     /// The kind of a public text.
@@ -41,32 +40,36 @@ column_enum! {
     pub enum Ground { PersonalData, Abuse, Other }
 }
 
-/// A take-down without its copy.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = take_downs, treat_none_as_default_value = false)]
-pub struct TakeDownRow {
-    /// UUIDv7.
-    pub id: TakeDownId,
-    pub community_id: CommunityId,
-    pub subject: Subject,
-    pub subject_id: String,
-    /// The number of a comment or a reply. 0 for the subject itself.
-    pub part: i64,
-    /// The sequence number within the subject, starting at 1.
-    pub number: i64,
-    pub scope: Scope,
-    pub ground: Option<Ground>,
-    pub taken_by: Enterer,
-    /// `None` if it was taken down before copies were kept.
-    pub account_id: Option<AccountId>,
-    pub taken_at: Timestamp,
-    /// The digests of the attachments that are kept with the copy, separated by spaces.
-    pub files: String,
-    /// When the copy is erased. `None` if there is no copy.
-    pub erase_at: Option<Timestamp>,
-    /// When the text was put back, and in which role.
-    pub undone_at: Option<Timestamp>,
-    pub undone_by: Option<Enterer>,
+table! {
+    /// A take-down without its copy.
+    #[derive(Debug, Clone)]
+    pub struct TakeDownRow in take_downs (id) {
+        /// UUIDv7.
+        pub id: TakeDownId,
+        pub community_id: CommunityId,
+        pub subject: Subject,
+        pub subject_id: String,
+        /// The number of a comment or a reply. 0 for the subject itself.
+        pub part: i64,
+        /// The sequence number within the subject, starting at 1.
+        pub number: i64,
+        pub scope: Scope,
+        pub ground: Option<Ground>,
+        pub taken_by: Enterer,
+        /// `None` if it was taken down before copies were kept.
+        pub account_id: Option<AccountId>,
+        pub taken_at: Timestamp,
+        /// The digests of the attachments that are kept with the copy, separated by spaces.
+        pub files: String,
+        /// When the copy is erased. `None` if there is no copy.
+        pub erase_at: Option<Timestamp>,
+        /// When the text was put back, and in which role.
+        pub undone_at: Option<Timestamp>,
+        pub undone_by: Option<Enterer>,
+    }
+    other columns {
+        sealed: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, row: &TakeDownRow) -> Result<()> {

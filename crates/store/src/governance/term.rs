@@ -3,21 +3,30 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{polls, results, term_polls, terms};
 use crate::ids::{CommunityId, PollId, TermId};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::voting::count::results;
+use crate::voting::poll::polls;
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = terms, treat_none_as_default_value = false)]
-pub struct TermRow {
-    pub id: TermId,
-    pub community_id: CommunityId,
-    pub number: i64,
-    pub version: i64,
-    /// Dates, members and events, as encrypted JSON.
-    pub content: String,
-    pub created_at: Timestamp,
+table! {
+    pub struct TermRow in terms (id) {
+        pub id: TermId,
+        pub community_id: CommunityId,
+        pub number: i64,
+        pub version: i64,
+        /// Dates, members and events, as encrypted JSON.
+        pub content: String,
+        pub created_at: Timestamp,
+    }
 }
+
+diesel::table! {
+    term_polls (poll_id) {
+        poll_id -> Text,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
 
 pub fn add(conn: &mut Connection, row: &TermRow) -> Result<()> {
     diesel::insert_into(terms::table).values(row).execute(conn)?;

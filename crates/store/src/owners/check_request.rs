@@ -1,22 +1,21 @@
 //! Requests for an in-person identity check.
 
 use crate::base::prelude::*;
-use crate::base::schema::check_requests;
 use crate::ids::{ClaimId, CommunityId, IdentityCheckId};
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = check_requests, treat_none_as_default_value = false)]
-pub struct CheckRequest {
-    pub id: IdentityCheckId,
-    pub community_id: CommunityId,
-    /// A keyed digest of the community and the serial.
-    pub serial_digest: String,
-    /// The flat and name as typed, encrypted.
-    pub person: String,
-    pub expires_at: Timestamp,
-    /// The registration that a check would approve.
-    pub claim_id: Option<ClaimId>,
+table! {
+    pub struct CheckRequest in check_requests (id) {
+        pub id: IdentityCheckId,
+        pub community_id: CommunityId,
+        /// A keyed digest of the community and the serial.
+        pub serial_digest: String,
+        /// The flat and name as typed, encrypted.
+        pub person: String,
+        pub expires_at: Timestamp,
+        /// The registration that a check would approve.
+        pub claim_id: Option<ClaimId>,
+    }
 }
 
 pub fn add(conn: &mut Connection, request: &CheckRequest) -> Result<()> {

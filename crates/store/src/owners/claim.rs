@@ -1,15 +1,14 @@
 //! Claims of ownership (业主登记).
 
-use crate::base::file::OwnerKind;
 use std::collections::BTreeSet;
 
 use yepiao_election::roll::UnitAddress;
 
+use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
-use crate::base::schema::{claims, filed_claims, files};
 use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use crate::owners::enrolment::Way;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     pub enum ClaimStatus { Open, Confirmed, Rejected, Withdrawn }
@@ -49,63 +48,66 @@ column_enum! {
     }
 }
 
-#[derive(Clone, Queryable, Selectable)]
-#[diesel(table_name = claims)]
-pub struct Claim {
-    /// UUIDv7.
-    pub id: ClaimId,
-    pub community_id: CommunityId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The claim number. It has 8 characters, and the last one is a check character.
-    pub number: String,
-    pub state: ClaimStatus,
-    /// Building (楼栋).
-    pub building: String,
-    /// Stairwell (单元).
-    pub stair: String,
-    /// Room (房号).
-    pub room: String,
-    /// The legal basis of the claim.
-    pub basis: Basis,
-    /// Personal data as encrypted JSON; `None` once erased.
-    pub person: Option<String>,
-    /// When it arrived.
-    pub created_at: Timestamp,
-    /// When it was decided or withdrawn.
-    pub decided_at: Option<Timestamp>,
-    /// Why it was rejected.
-    pub reason: Option<RejectionReason>,
-    /// The version of the roll that contains the confirmed claim.
-    pub roll_id: Option<RollId>,
-    /// When the personal data will be erased.
-    pub erase_at: Option<Timestamp>,
-    /// Whether the claim only requests a change of phone number.
-    pub is_phone_change: bool,
+table! {
+    #[derive(Clone)]
+    pub struct Claim in claims (id) {
+        /// UUIDv7.
+        pub id: ClaimId,
+        pub community_id: CommunityId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The claim number. It has 8 characters, and the last one is a check character.
+        pub number: String,
+        pub state: ClaimStatus,
+        /// Building (楼栋).
+        pub building: String,
+        /// Stairwell (单元).
+        pub stair: String,
+        /// Room (房号).
+        pub room: String,
+        /// The legal basis of the claim.
+        pub basis: Basis,
+        /// Personal data as encrypted JSON; `None` once erased.
+        pub person: Option<String>,
+        /// When it arrived.
+        pub created_at: Timestamp,
+        /// When it was decided or withdrawn.
+        pub decided_at: Option<Timestamp>,
+        /// Why it was rejected.
+        pub reason: Option<RejectionReason>,
+        /// The version of the roll that contains the confirmed claim.
+        pub roll_id: Option<RollId>,
+        /// When the personal data will be erased.
+        pub erase_at: Option<Timestamp>,
+        /// Whether the claim only requests a change of phone number.
+        pub is_phone_change: bool,
+    }
 }
 
-#[derive(Insertable)]
-#[diesel(table_name = filed_claims, treat_none_as_default_value = false)]
-pub struct NewClaim {
-    pub id: ClaimId,
-    pub community_id: CommunityId,
-    pub version: i64,
-    pub number: String,
-    /// SHA-256 of the secret that gives access to the claim, hexadecimal.
-    pub secret_digest: String,
-    pub state: ClaimStatus,
-    pub building: String,
-    pub stair: String,
-    pub room: String,
-    pub basis: Basis,
-    pub person: Option<String>,
-    pub created_at: Timestamp,
-    /// Keyed digest of the claimant's phone.
-    pub phone_key: Option<String>,
-    /// The right holder who is signed in.
-    pub holder: Option<OwnerId>,
-    pub is_phone_change: bool,
-    pub way: Option<Way>,
+// The columns of `claims` that are written on submission. The lookup columns appear only here,
+// because of diesel's limit of 16 columns.
+table! {
+    pub struct NewClaim in filed_claims (id) named "claims" {
+        pub id: ClaimId,
+        pub community_id: CommunityId,
+        pub version: i64,
+        pub number: String,
+        /// SHA-256 of the secret that gives access to the claim, hexadecimal.
+        pub secret_digest: String,
+        pub state: ClaimStatus,
+        pub building: String,
+        pub stair: String,
+        pub room: String,
+        pub basis: Basis,
+        pub person: Option<String>,
+        pub created_at: Timestamp,
+        /// Keyed digest of the claimant's phone.
+        pub phone_key: Option<String>,
+        /// The right holder who is signed in.
+        pub holder: Option<OwnerId>,
+        pub is_phone_change: bool,
+        pub way: Option<Way>,
+    }
 }
 
 #[derive(AsChangeset)]
@@ -122,6 +124,8 @@ pub struct Decision {
     /// When the personal data will be erased.
     pub erase_at: Option<Timestamp>,
 }
+
+diesel::allow_tables_to_appear_in_same_query!(claims, files);
 
 /// Inserts a claim. Returns `StoreError::Duplicate` if its number is already taken.
 pub fn add(conn: &mut Connection, claim: &NewClaim) -> Result<()> {

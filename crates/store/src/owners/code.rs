@@ -1,11 +1,11 @@
 //! One-time codes, and counters that limit how many are sent.
 
+use self::code_limits::dsl as limits;
+use self::codes::dsl;
 use crate::base::clock::latest_credible;
 use crate::base::prelude::*;
-use crate::base::schema::code_limits::dsl as limits;
-use crate::base::schema::codes::{self, dsl};
 use crate::ids::CommunityId;
-use crate::{Connection, Result, StoreError, TimeDelta, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, StoreError, TimeDelta, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The action that a code authorises.
@@ -27,29 +27,39 @@ column_enum! {
     }
 }
 
-/// A request for a one-time code. All digests are computed with a secret key.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = codes, treat_none_as_default_value = false)]
-pub struct OneTimeCode {
-    /// Digest of the secret that identifies this request. The secret is returned to the client that
-    /// asked for the code.
-    pub id: String,
-    pub community_id: CommunityId,
-    /// The action that the code authorises.
-    pub purpose: Purpose,
-    /// Digest that identifies the person or object that the code is for.
-    pub subject_digest: String,
-    pub digest: String,
-    /// Digest of the second code, if one was sent.
-    pub again_digest: Option<String>,
-    /// Number of attempts to enter the code.
-    pub attempts: i64,
-    /// When the last code was sent.
-    pub sent_at: Timestamp,
-    pub expires_at: Timestamp,
-    pub used_at: Option<Timestamp>,
-    /// The key of the phone's counter of entered codes. `None` if nothing was sent.
-    pub entered_key: Option<String>,
+table! {
+    /// A request for a one-time code. All digests are computed with a secret key.
+    pub struct OneTimeCode in codes (id) {
+        /// Digest of the secret that identifies this request. The secret is returned to the client
+        /// that asked for the code.
+        pub id: String,
+        pub community_id: CommunityId,
+        /// The action that the code authorises.
+        pub purpose: Purpose,
+        /// Digest that identifies the person or object that the code is for.
+        pub subject_digest: String,
+        pub digest: String,
+        /// Digest of the second code, if one was sent.
+        pub again_digest: Option<String>,
+        /// Number of attempts to enter the code.
+        pub attempts: i64,
+        /// When the last code was sent.
+        pub sent_at: Timestamp,
+        pub expires_at: Timestamp,
+        pub used_at: Option<Timestamp>,
+        /// The key of the phone's counter of entered codes. `None` if nothing was sent.
+        pub entered_key: Option<String>,
+    }
+}
+
+diesel::table! {
+    code_limits (key) {
+        key -> Text,
+        began_at -> BigInt,
+        sent -> BigInt,
+        last_at -> BigInt,
+        turns -> Nullable<Text>,
+    }
 }
 
 pub fn add(conn: &mut Connection, code: &OneTimeCode) -> Result<()> {

@@ -6,11 +6,10 @@ use diesel::dsl::{exists, not};
 use yepiao_election::channels::approval::Link;
 
 use crate::base::prelude::*;
-use crate::base::schema::{enrolments, identity_checks, opened_ballots};
 use crate::ids::{ClaimId, CommunityId, PollId, SlipId};
 use crate::owners::claim::{ClaimStatus, RejectionReason};
-use crate::owners::identity_check::{self, CheckRow};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
+use crate::owners::identity_check::{self, CheckRow, identity_checks};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// How an owner wants to prove who she is.
@@ -24,21 +23,31 @@ column_enum! {
     }
 }
 
-#[derive(Clone, Queryable, Selectable)]
-#[diesel(table_name = enrolments)]
-pub struct Enrolment {
-    pub id: ClaimId,
-    /// `None` for a claim that only corrects the roll.
-    pub way: Option<Way>,
-    /// When the owner last sent something for staff to review.
-    pub sent_at: Option<Timestamp>,
-    pub moves: i64,
-    pub wrong_codes: i64,
-    /// Set once the claim is decided, for as long as it has a photo.
-    pub photo_erase_at: Option<Timestamp>,
-    /// Why it was rejected after it had changed the roll. The claim then stays confirmed.
-    pub late_rejection: Option<RejectionReason>,
+// The columns of `claims` that enrol a phone.
+table! {
+    #[derive(Clone)]
+    pub struct Enrolment in enrolments (id) named "claims" {
+        pub id: ClaimId,
+        /// `None` for a claim that only corrects the roll.
+        pub way: Option<Way>,
+        /// When the owner last sent something for staff to review.
+        pub sent_at: Option<Timestamp>,
+        pub moves: i64,
+        pub wrong_codes: i64,
+        /// Set once the claim is decided, for as long as it has a photo.
+        pub photo_erase_at: Option<Timestamp>,
+        /// Why it was rejected after it had changed the roll. The claim then stays confirmed.
+        pub late_rejection: Option<RejectionReason>,
+    }
+    other columns {
+        community_id: CommunityId,
+        state: ClaimStatus,
+        created_at: Timestamp,
+        decided_at: Option<Timestamp>,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(identity_checks, enrolments);
 
 pub fn get(conn: &mut Connection, id: &ClaimId) -> Result<Enrolment> {
     Ok(enrolments::table.find(id).select(Enrolment::as_select()).first(conn)?)
@@ -222,20 +231,20 @@ pub fn list_old_photos(
     Ok(rows.select(enrolments::id).load(conn)?)
 }
 
-/// A ballot that a registration has opened.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = opened_ballots, treat_none_as_default_value = false)]
-pub struct OpenedBallot {
-    pub claim_id: ClaimId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    pub link: Link,
-    pub slip_id: SlipId,
-    /// A keyed digest of the serial in a link from the service.
-    pub serial_digest: Option<String>,
-    /// The registration's count of moves.
-    pub moves: i64,
+table! {
+    /// A ballot that a registration has opened.
+    pub struct OpenedBallot in opened_ballots (claim_id, poll_id, number, link) {
+        pub claim_id: ClaimId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        pub link: Link,
+        pub slip_id: SlipId,
+        /// A keyed digest of the serial in a link from the service.
+        pub serial_digest: Option<String>,
+        /// The registration's count of moves.
+        pub moves: i64,
+    }
 }
 
 /// Records a ballot. Returns false if the registration has opened it in the same way before.

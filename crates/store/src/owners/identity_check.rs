@@ -1,11 +1,12 @@
 //! Identity checks of owners. Each is one staff member's approval.
 
 use crate::base::prelude::*;
-use crate::base::schema::{cast_sessions, erasure_holds, identity_checks, polls_without_checks};
 use crate::ids::{
     AccountId, CastSessionId, ClaimId, CommunityId, IdentityCheckId, OwnerId, PollId,
 };
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
+use crate::upkeep::erasure::erasure_holds;
+use crate::voting::cast_session::cast_sessions;
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one, table};
 use yepiao_election::channels::approval::Method;
 
 column_enum! {
@@ -13,30 +14,30 @@ column_enum! {
     pub enum CheckEnd { Replaced, Revoked, SignedOut }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = identity_checks, treat_none_as_default_value = false)]
-pub struct CheckRow {
-    pub id: IdentityCheckId,
-    pub community_id: CommunityId,
-    /// Consecutive within the community.
-    pub number: i64,
-    /// The owner's key on the roll.
-    pub holder: OwnerId,
-    /// The flat and name that the witness saw, encrypted.
-    pub person: String,
-    pub witness_id: AccountId,
-    /// The account that had last reset the witness's password at the time of the check. Only
-    /// version 0.5.0 wrote this, because later versions keep each account's history.
-    pub reset_by: Option<AccountId>,
-    pub checked_at: Timestamp,
-    pub ended: Option<CheckEnd>,
-    pub ended_by: Option<AccountId>,
-    pub ended_at: Option<Timestamp>,
-    /// The registration that this check approved.
-    pub claim_id: Option<ClaimId>,
-    pub method: Method,
-    /// How often that registration has moved to another phone since the check.
-    pub moves: i64,
+table! {
+    pub struct CheckRow in identity_checks (id) {
+        pub id: IdentityCheckId,
+        pub community_id: CommunityId,
+        /// Consecutive within the community.
+        pub number: i64,
+        /// The owner's key on the roll.
+        pub holder: OwnerId,
+        /// The flat and name that the witness saw, encrypted.
+        pub person: String,
+        pub witness_id: AccountId,
+        /// The account that had last reset the witness's password at the time of the check. Only
+        /// version 0.5.0 wrote this, because later versions keep each account's history.
+        pub reset_by: Option<AccountId>,
+        pub checked_at: Timestamp,
+        pub ended: Option<CheckEnd>,
+        pub ended_by: Option<AccountId>,
+        pub ended_at: Option<Timestamp>,
+        /// The registration that this check approved.
+        pub claim_id: Option<ClaimId>,
+        pub method: Method,
+        /// How often that registration has moved to another phone since the check.
+        pub moves: i64,
+    }
 }
 
 impl CheckRow {
@@ -50,6 +51,14 @@ impl CheckRow {
         self.method == Method::Photo && self.ended == Some(CheckEnd::Revoked)
     }
 }
+
+diesel::table! {
+    polls_without_checks (poll_id) {
+        poll_id -> Text,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(identity_checks, erasure_holds);
 
 pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
     diesel::insert_into(identity_checks::table).values(row).execute(conn)?;

@@ -7,11 +7,12 @@ use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::set::{Alert, Decision, TemplateSet, VOTING_OPEN};
 use yepiao_assembly::message::text::{Text, Values};
 
+use self::messages::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::messages::{self, dsl};
 use crate::ids::{CommunityId, MessageId};
 use crate::{
-    BATCH_SIZE, Connection, Result, TextEnum, Timestamp, column_enum, insert_many, text_column,
+    BATCH_SIZE, Connection, Result, TextEnum, Timestamp, column_enum, insert_many, table,
+    text_column,
 };
 
 column_enum! {
@@ -95,40 +96,42 @@ impl TextEnum for Topic {
 
 text_column!(Topic);
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = messages, treat_none_as_default_value = false)]
-pub struct Message {
-    /// UUIDv7. It is sent to the SMS gateway with every attempt.
-    pub id: MessageId,
-    /// The id of the community that sends it.
-    pub community_id: CommunityId,
-    /// What the message is about. This selects the template.
-    pub kind: Topic,
-    /// Whether the message is sent before all non-urgent messages.
-    pub urgent: bool,
-    pub recipient: Option<String>,
-    /// The encrypted phone number. It is deleted when no further send attempt will be made.
-    pub phone: Option<String>,
-    /// The template parameters as encrypted JSON. They are deleted together with the phone number.
-    pub parameters: Option<String>,
-    pub state: MessageStatus,
-    /// Number of failed attempts.
-    pub failures: i64,
-    /// For a waiting message, the earliest time to send it. For any other message, the time of its
-    /// last state change.
-    pub at: Timestamp,
-    /// Why sending the message failed.
-    pub because: Option<Failure>,
-    /// Id of the current attempt.
-    pub attempt: Option<String>,
-    /// When the message expires and is no longer sent.
-    pub expires_at: Timestamp,
-    /// When it was queued.
-    pub created_at: Timestamp,
-    /// The start of the latest attempt that got no response and may therefore have been accepted.
-    pub unsure_since: Option<Timestamp>,
-    /// Whether the message is left out of every list, count and task that staff see.
-    pub unlisted: bool,
+table! {
+    pub struct Message in messages (id) {
+        /// UUIDv7. It is sent to the SMS gateway with every attempt.
+        pub id: MessageId,
+        /// The id of the community that sends it.
+        pub community_id: CommunityId,
+        /// What the message is about. This selects the template.
+        pub kind: Topic,
+        /// Whether the message is sent before all non-urgent messages.
+        pub urgent: bool,
+        pub recipient: Option<String>,
+        /// The encrypted phone number. It is deleted when no further send attempt will be made.
+        pub phone: Option<String>,
+        /// The template parameters as encrypted JSON. They are deleted together with the phone
+        /// number.
+        pub parameters: Option<String>,
+        pub state: MessageStatus,
+        /// Number of failed attempts.
+        pub failures: i64,
+        /// For a waiting message, the earliest time to send it. For any other message, the time of
+        /// its last state change.
+        pub at: Timestamp,
+        /// Why sending the message failed.
+        pub because: Option<Failure>,
+        /// Id of the current attempt.
+        pub attempt: Option<String>,
+        /// When the message expires and is no longer sent.
+        pub expires_at: Timestamp,
+        /// When it was queued.
+        pub created_at: Timestamp,
+        /// The start of the latest attempt that got no response and may therefore have been
+        /// accepted.
+        pub unsure_since: Option<Timestamp>,
+        /// Whether the message is left out of every list, count and task that staff see.
+        pub unlisted: bool,
+    }
 }
 
 /// The columns that describe a message's state.

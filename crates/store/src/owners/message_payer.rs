@@ -1,11 +1,26 @@
 //! The budget from which each queued message is paid.
 
+use self::message_payers::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::message_payers::{self, dsl};
 use crate::ids::{CommunityId, MessageId};
 use crate::owners::message::MessageStatus;
 use crate::owners::sms_count::Share;
 use crate::{BATCH_SIZE, Connection, Result, Timestamp};
+
+// A second definition of `messages`. Diesel allows only 16 columns per table, unless a feature that
+// slows compilation is enabled.
+diesel::table! {
+    #[sql_name = "messages"]
+    message_payers (id) {
+        id -> Text,
+        urgent -> Bool,
+        state -> Text,
+        at -> BigInt,
+        expires_at -> BigInt,
+        share -> Text,
+        payer_id -> Text,
+    }
+}
 
 /// Sets the community and the share that pay for these messages.
 pub fn set(

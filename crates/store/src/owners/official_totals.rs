@@ -1,23 +1,22 @@
 //! The official number and area of a community's units.
 
 use crate::base::prelude::*;
-use crate::base::schema::official_totals;
 use crate::ids::CommunityId;
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = official_totals, treat_none_as_default_value = false)]
-pub struct OfficialTotals {
-    pub community_id: CommunityId,
-    pub units: i64,
-    /// In 0.01 m².
-    pub area: i64,
-    /// Whether the figures include parking spaces.
-    pub parking_as_area: bool,
-    /// The document that the figures come from.
-    pub source: String,
-    /// The number of the roll version that first matched these figures.
-    pub matched_in: Option<i64>,
+table! {
+    pub struct OfficialTotals in official_totals (community_id) {
+        pub community_id: CommunityId,
+        pub units: i64,
+        /// In 0.01 m².
+        pub area: i64,
+        /// Whether the figures include parking spaces.
+        pub parking_as_area: bool,
+        /// The document that the figures come from.
+        pub source: String,
+        /// The number of the roll version that first matched these figures.
+        pub matched_in: Option<i64>,
+    }
 }
 
 pub fn find(conn: &mut Connection, community: &CommunityId) -> Result<Option<OfficialTotals>> {

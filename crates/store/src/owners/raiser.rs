@@ -1,7 +1,6 @@
 //! Keyed digests that identify the authors of issues and objections.
 
 use crate::base::prelude::*;
-use crate::base::schema::raisers;
 use crate::ids::CommunityId;
 use crate::{Connection, Result, column_enum};
 
@@ -11,6 +10,15 @@ column_enum! {
         Issue,
         /// An objection to a poll.
         Objection,
+    }
+}
+
+diesel::table! {
+    raisers (statement_id) {
+        statement_id -> Text,
+        community_id -> Text,
+        kind -> Text,
+        digest -> Text,
     }
 }
 

@@ -3,46 +3,49 @@
 use yepiao_election::roll::Counting;
 
 use crate::base::prelude::*;
-use crate::base::schema::{roll_syncs, rolls};
 use crate::ids::{AccountId, CommunityId, RollId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// How a version of the roll was made.
     pub enum RollOrigin { Import, Amendment }
 }
 
-/// A version of the roll. It never changes; its units are in [`super::roll_unit`].
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = rolls, treat_none_as_default_value = false)]
-pub struct Version {
-    /// UUIDv7.
-    pub id: RollId,
-    pub community_id: CommunityId,
-    /// The version number. In each community it starts at 1 and has no gaps.
-    pub number: i64,
-    pub origin: RollOrigin,
-    /// The reason for the amendment. The value is encrypted.
-    pub reason: Option<String>,
-    /// Whether parking spaces are included in the area.
-    pub parking_as_area: bool,
-    /// The totals as JSON.
-    pub totals: String,
-    /// The encrypted salt.
-    pub salt: String,
-    /// Salted digest of the roll, hexadecimal. A version that was made without reading the whole
-    /// roll has none until [`save_digests`].
-    pub digest: Option<String>,
-    /// Digest of the masked roll, hexadecimal. Stored together with `digest`.
-    pub masked_digest: Option<String>,
-    /// The encrypted checksum of its unit rows. Every version has this or `digest`.
-    pub checksum: Option<String>,
-    /// The account that created it.
-    pub made_by: AccountId,
-    /// When it was created.
-    pub made_at: Timestamp,
-    /// Whether all of its units are written. Until then the version is hidden.
-    pub complete: bool,
+table! {
+    /// A version of the roll. It never changes; its units are in [`super::roll_unit`].
+    #[derive(Debug, Clone)]
+    pub struct Version in rolls (id) {
+        /// UUIDv7.
+        pub id: RollId,
+        pub community_id: CommunityId,
+        /// The version number. In each community it starts at 1 and has no gaps.
+        pub number: i64,
+        pub origin: RollOrigin,
+        /// The reason for the amendment. The value is encrypted.
+        pub reason: Option<String>,
+        /// Whether parking spaces are included in the area.
+        pub parking_as_area: bool,
+        /// The totals as JSON.
+        pub totals: String,
+        /// The encrypted salt.
+        pub salt: String,
+        /// Salted digest of the roll, hexadecimal. A version that was made without reading the
+        /// whole roll has none until [`save_digests`].
+        pub digest: Option<String>,
+        /// Digest of the masked roll, hexadecimal. Stored together with `digest`.
+        pub masked_digest: Option<String>,
+        /// The encrypted checksum of its unit rows. Every version has this or `digest`.
+        pub checksum: Option<String>,
+        /// The account that created it.
+        pub made_by: AccountId,
+        /// When it was created.
+        pub made_at: Timestamp,
+        /// Whether all of its units are written. Until then the version is hidden.
+        pub complete: bool,
+    }
+    other columns {
+        buildings: Option<String>,
+    }
 }
 
 impl Version {
@@ -59,6 +62,17 @@ impl Version {
     /// that needs a reason.
     pub fn is_restoration(&self) -> bool {
         self.origin == RollOrigin::Import && self.reason.is_some()
+    }
+}
+
+// A further definition of `rolls`, because diesel allows only 16 columns in each.
+diesel::table! {
+    #[sql_name = "rolls"]
+    roll_syncs (id) {
+        id -> Text,
+        community_id -> Text,
+        number -> BigInt,
+        is_synced -> Bool,
     }
 }
 

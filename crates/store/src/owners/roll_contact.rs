@@ -1,30 +1,29 @@
 //! Phone numbers of right holders.
 
 use crate::base::prelude::*;
-use crate::base::schema::roll_contacts;
 use crate::ids::{CommunityId, OwnerId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, table};
 
-/// The phone numbers of a right holder.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_contacts, treat_none_as_default_value = false)]
-pub struct Contact {
-    /// UUIDv7.
-    pub id: String,
-    pub community_id: CommunityId,
-    /// The lookup key that identifies the right holder.
-    pub holder: OwnerId,
-    /// The encrypted phone numbers.
-    pub phones: String,
-    /// When the contact was last changed.
-    pub changed_at: Timestamp,
-    /// Incremented when the SMS number changes or the owner signs out everywhere. This invalidates
-    /// their tokens.
-    pub number_version: i64,
-    /// When staff last set or changed the SMS number.
-    pub number_changed_at: Option<Timestamp>,
-    /// JSON with keyed digests of the earlier numbers.
-    pub number_history: Option<String>,
+table! {
+    /// The phone numbers of a right holder.
+    pub struct Contact in roll_contacts (id) {
+        /// UUIDv7.
+        pub id: String,
+        pub community_id: CommunityId,
+        /// The lookup key that identifies the right holder.
+        pub holder: OwnerId,
+        /// The encrypted phone numbers.
+        pub phones: String,
+        /// When the contact was last changed.
+        pub changed_at: Timestamp,
+        /// Incremented when the SMS number changes or the owner signs out everywhere. This
+        /// invalidates their tokens.
+        pub number_version: i64,
+        /// When staff last set or changed the SMS number.
+        pub number_changed_at: Option<Timestamp>,
+        /// JSON with keyed digests of the earlier numbers.
+        pub number_history: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, contacts: &[Contact]) -> Result<()> {

@@ -1,42 +1,41 @@
 //! Roll imports, and the saved column mapping of each community.
 
 use crate::base::prelude::*;
-use crate::base::schema::{roll_imports, roll_mappings};
 use crate::ids::{AccountId, CommunityId, ImportId, RollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The state of an import.
     pub enum ImportStatus { Open, Taken, Discarded }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_imports, treat_none_as_default_value = false)]
-pub struct Import {
-    /// UUIDv7.
-    pub id: ImportId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub community_id: CommunityId,
-    pub state: ImportStatus,
-    /// SHA-256 of the file, hexadecimal.
-    pub file_digest: String,
-    /// The column mapping as JSON.
-    pub mapping: String,
-    /// The cells of the uploaded file, encrypted. `None` once the import has ended.
-    pub cells: Option<String>,
-    /// The encrypted decisions; `None` once the import has ended.
-    pub decisions: Option<String>,
-    /// The roll version that the import created.
-    pub roll_id: Option<RollId>,
-    /// The account that started it.
-    pub begun_by: AccountId,
-    /// When it was started.
-    pub begun_at: Timestamp,
-    /// When it was completed or discarded.
-    pub ended_at: Option<Timestamp>,
-    /// The roll version that was the newest when the import was started.
-    pub base_id: Option<RollId>,
+table! {
+    pub struct Import in roll_imports (id) {
+        /// UUIDv7.
+        pub id: ImportId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub community_id: CommunityId,
+        pub state: ImportStatus,
+        /// SHA-256 of the file, hexadecimal.
+        pub file_digest: String,
+        /// The column mapping as JSON.
+        pub mapping: String,
+        /// The cells of the uploaded file, encrypted. `None` once the import has ended.
+        pub cells: Option<String>,
+        /// The encrypted decisions; `None` once the import has ended.
+        pub decisions: Option<String>,
+        /// The roll version that the import created.
+        pub roll_id: Option<RollId>,
+        /// The account that started it.
+        pub begun_by: AccountId,
+        /// When it was started.
+        pub begun_at: Timestamp,
+        /// When it was completed or discarded.
+        pub ended_at: Option<Timestamp>,
+        /// The roll version that was the newest when the import was started.
+        pub base_id: Option<RollId>,
+    }
 }
 
 /// An import without its cells, which are large.
@@ -49,6 +48,13 @@ pub struct ImportSummary {
     pub begun_by: AccountId,
     pub begun_at: Timestamp,
     pub ended_at: Option<Timestamp>,
+}
+
+diesel::table! {
+    roll_mappings (community_id) {
+        community_id -> Text,
+        mapping -> Text,
+    }
 }
 
 pub fn add(conn: &mut Connection, import: &Import) -> Result<()> {

@@ -2,18 +2,31 @@
 //! digests.
 
 use crate::base::prelude::*;
-use crate::base::schema::{roll_indexing, roll_lookups, roll_units};
 use crate::ids::{CommunityId, RollId, UnitId};
-use crate::owners::roll_unit::UnitRow;
-use crate::{BATCH_SIZE, Connection, Result, insert_many, load_where_in};
+use crate::owners::roll_unit::{UnitRow, roll_units};
+use crate::{BATCH_SIZE, Connection, Result, insert_many, load_where_in, table};
 
-/// One digest under which a unit is found. It is deleted with the unit.
-#[derive(Insertable)]
-#[diesel(table_name = roll_lookups, treat_none_as_default_value = false)]
-pub struct Lookup {
-    pub unit_id: UnitId,
-    pub digest: String,
+table! {
+    /// One digest under which a unit is found. It is deleted with the unit.
+    pub struct Lookup in roll_lookups (unit_id, digest) {
+        pub unit_id: UnitId,
+        pub digest: String,
+    }
 }
+
+// A further definition of `rolls`, because diesel allows only 16 columns in each.
+diesel::table! {
+    #[sql_name = "rolls"]
+    roll_indexing (id) {
+        id -> Text,
+        community_id -> Text,
+        complete -> Bool,
+        is_indexed -> Bool,
+        unindexed_after -> Text,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(roll_lookups, roll_units);
 
 pub fn add(conn: &mut Connection, lookups: &[Lookup]) -> Result<()> {
     insert_many!(conn, roll_lookups::table, lookups);

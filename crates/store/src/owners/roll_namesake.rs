@@ -1,9 +1,16 @@
 //! Records staff answers about whether owners with the same name are the same person.
 
 use crate::base::prelude::*;
-use crate::base::schema::roll_namesakes;
 use crate::ids::{CommunityId, OwnerId};
 use crate::{BATCH_SIZE, Connection, Result};
+
+diesel::table! {
+    roll_namesakes (community_id, holder) {
+        community_id -> Text,
+        holder -> Text,
+        answer_id -> Text,
+    }
+}
 
 /// Records that an answer covers this right holder.
 pub fn add(

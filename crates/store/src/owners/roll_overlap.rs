@@ -1,25 +1,24 @@
 //! Decisions about voters who have some, but not all, of their right holders in common.
 
 use crate::base::prelude::*;
-use crate::base::schema::roll_overlaps;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A decision about two voters who have right holders in common. Only the latest decision for a
-/// pair applies.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_overlaps, treat_none_as_default_value = false)]
-pub struct OverlapDecisionRow {
-    /// UUIDv7.
-    pub id: String,
-    pub community_id: CommunityId,
-    /// Identifies the pair of voters. It is a digest of the right holders of both voters.
-    pub pair: String,
-    /// The reason why the two voters stay separate. It is encrypted.
-    pub reason: String,
-    /// The account that decided it.
-    pub decided_by: AccountId,
-    pub decided_at: Timestamp,
+table! {
+    /// A decision about two voters who have right holders in common. Only the latest decision for a
+    /// pair applies.
+    pub struct OverlapDecisionRow in roll_overlaps (id) {
+        /// UUIDv7.
+        pub id: String,
+        pub community_id: CommunityId,
+        /// Identifies the pair of voters. It is a digest of the right holders of both voters.
+        pub pair: String,
+        /// The reason why the two voters stay separate. It is encrypted.
+        pub reason: String,
+        /// The account that decided it.
+        pub decided_by: AccountId,
+        pub decided_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, decision: &OverlapDecisionRow) -> Result<()> {

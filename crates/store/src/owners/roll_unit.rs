@@ -1,33 +1,33 @@
 //! Units (专有部分) of owner rolls, each valid for a range of versions.
 
 use crate::base::prelude::*;
-use crate::base::schema::{roll_units, rolls};
 use crate::base::stored_bytes;
 use crate::ids::{CommunityId, UnitId};
-use crate::owners::roll;
-use crate::{BATCH_SIZE, Connection, Result, StoreError, insert_many, load_where_in};
+use crate::owners::roll::{self, rolls};
+use crate::{BATCH_SIZE, Connection, Result, StoreError, insert_many, load_where_in, table};
 
-/// A unit's content in the versions from `since` up to, but not including, `until`.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_units, treat_none_as_default_value = false)]
-pub struct UnitRow {
-    /// UUIDv7.
-    pub id: UnitId,
-    pub community_id: CommunityId,
-    /// Sort key.
-    pub place: String,
-    /// Building (楼栋).
-    pub building: String,
-    /// Stairwell (单元).
-    pub stair: String,
-    /// Room (房号).
-    pub room: String,
-    /// The first roll version that contains this unit.
-    pub since: i64,
-    /// The first version that no longer contains it.
-    pub until: Option<i64>,
-    /// The encrypted content.
-    pub content: String,
+table! {
+    /// A unit's content in the versions from `since` up to, but not including, `until`.
+    #[derive(Debug, Clone)]
+    pub struct UnitRow in roll_units (id) {
+        /// UUIDv7.
+        pub id: UnitId,
+        pub community_id: CommunityId,
+        /// Sort key.
+        pub place: String,
+        /// Building (楼栋).
+        pub building: String,
+        /// Stairwell (单元).
+        pub stair: String,
+        /// Room (房号).
+        pub room: String,
+        /// The first roll version that contains this unit.
+        pub since: i64,
+        /// The first version that no longer contains it.
+        pub until: Option<i64>,
+        /// The encrypted content.
+        pub content: String,
+    }
 }
 
 impl UnitRow {
@@ -35,6 +35,8 @@ impl UnitRow {
         self.since <= number && self.until.is_none_or(|until| number < until)
     }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(roll_units, rolls);
 
 /// Builds a query for the units in one version of a community's roll.
 macro_rules! units {

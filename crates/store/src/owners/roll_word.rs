@@ -1,25 +1,24 @@
 //! Saved replacements for words in a community's roll files.
 
 use crate::base::prelude::*;
-use crate::base::schema::roll_words;
 use crate::ids::{CommunityId, ImportId};
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
-/// A saved rule that replaces a word in imported roll files.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_words, treat_none_as_default_value = false)]
-pub struct WordReplacement {
-    /// The id (UUIDv7) of the import decision that created this replacement.
-    pub id: String,
-    pub community_id: CommunityId,
-    /// The import in which the replacement was chosen.
-    pub import_id: ImportId,
-    /// The name of the roll field to which the replacement applies.
-    pub field: String,
-    /// The word as written in the file.
-    pub word: String,
-    /// The replacement text.
-    pub meaning: String,
+table! {
+    /// A saved rule that replaces a word in imported roll files.
+    pub struct WordReplacement in roll_words (id) {
+        /// The id (UUIDv7) of the import decision that created this replacement.
+        pub id: String,
+        pub community_id: CommunityId,
+        /// The import in which the replacement was chosen.
+        pub import_id: ImportId,
+        /// The name of the roll field to which the replacement applies.
+        pub field: String,
+        /// The word as written in the file.
+        pub word: String,
+        /// The replacement text.
+        pub meaning: String,
+    }
 }
 
 /// The saved replacements of a community, oldest first.

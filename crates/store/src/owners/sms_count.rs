@@ -3,11 +3,11 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
+use self::sms_counts::dsl;
 use crate::base::budget_limit::SERVICE_SCOPE;
 use crate::base::prelude::*;
-use crate::base::schema::sms_counts::{self, dsl};
 use crate::ids::CommunityId;
-use crate::{Connection, Result, column_enum, column_plus};
+use crate::{Connection, Result, column_enum, column_plus, table};
 
 column_enum! {
     /// An allocation within the SMS budget. A message can use only its own allocation.
@@ -34,15 +34,15 @@ column_enum! {
 /// The shares whose counts are never shown for one community.
 pub const PETITION_SHARES: [Share; 2] = [Share::Petitions, Share::TypedCodes];
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_counts)]
-pub struct SmsCount {
-    /// Days since 1970, in China.
-    pub day: i64,
-    /// A community's id, or [`SERVICE_SCOPE`].
-    pub scope: String,
-    pub share: Share,
-    pub sent: i64,
+table! {
+    pub struct SmsCount in sms_counts (day, scope, share) {
+        /// Days since 1970, in China.
+        pub day: i64,
+        /// A community's id, or [`SERVICE_SCOPE`].
+        pub scope: String,
+        pub share: Share,
+        pub sent: i64,
+    }
 }
 
 /// Adds to a counter and locks it. Returns whether it was created, or `StoreError::Duplicate` if

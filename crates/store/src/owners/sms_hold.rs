@@ -1,9 +1,8 @@
 //! Holds that pause sending while the SMS provider rejects messages.
 
 use crate::base::prelude::*;
-use crate::base::schema::sms_holds;
 use crate::owners::message::Topic;
-use crate::{Connection, Result, TextEnum as _, Timestamp, column_enum};
+use crate::{Connection, Result, TextEnum as _, Timestamp, column_enum, table};
 
 column_enum! {
     /// The problem that the operator must fix.
@@ -22,21 +21,22 @@ column_enum! {
     }
 }
 
-/// A hold on all messages, or on those of one template.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_holds, treat_none_as_default_value = false)]
-pub struct Hold {
-    /// The template's name; empty if all messages are held.
-    pub template: String,
-    /// The topic that uses the template. It is stored as text, because a newer instance may have
-    /// more topics.
-    pub topic: Option<String>,
-    pub reason: HoldReason,
-    /// The provider's error code; empty if the provider was not asked.
-    pub code: String,
-    pub since: Timestamp,
-    /// When the next message is tried.
-    pub retry_at: Timestamp,
+table! {
+    /// A hold on all messages, or on those of one template.
+    #[derive(Debug)]
+    pub struct Hold in sms_holds (template) {
+        /// The template's name; empty if all messages are held.
+        pub template: String,
+        /// The topic that uses the template. It is stored as text, because a newer instance may
+        /// have more topics.
+        pub topic: Option<String>,
+        pub reason: HoldReason,
+        /// The provider's error code; empty if the provider was not asked.
+        pub code: String,
+        pub since: Timestamp,
+        /// When the next message is tried.
+        pub retry_at: Timestamp,
+    }
 }
 
 impl Hold {

@@ -1,24 +1,23 @@
 //! Messages whose delivery report is fetched from the SMS provider.
 
 use crate::base::prelude::*;
-use crate::base::schema::sms_reports;
 use crate::ids::{CommunityId, MessageId};
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A message that the provider accepted.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_reports, treat_none_as_default_value = false)]
-pub struct Report {
-    /// The message's id.
-    pub id: MessageId,
-    pub community_id: CommunityId,
-    /// The encrypted phone number. It is deleted once the report arrives.
-    pub phone: Option<String>,
-    /// The provider's own id of the message. It can be empty.
-    pub reference: String,
-    pub sent_at: Timestamp,
-    /// When to query the provider again or delete the row.
-    pub due_at: Timestamp,
+table! {
+    /// A message that the provider accepted.
+    pub struct Report in sms_reports (id) {
+        /// The message's id.
+        pub id: MessageId,
+        pub community_id: CommunityId,
+        /// The encrypted phone number. It is deleted once the report arrives.
+        pub phone: Option<String>,
+        /// The provider's own id of the message. It can be empty.
+        pub reference: String,
+        pub sent_at: Timestamp,
+        /// When to query the provider again or delete the row.
+        pub due_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, report: &Report) -> Result<()> {

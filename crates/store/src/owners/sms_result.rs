@@ -3,9 +3,8 @@
 use diesel::dsl::min;
 
 use crate::base::prelude::*;
-use crate::base::schema::sms_results;
 use crate::ids::MessageId;
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The stage of a message's journey: submission to the provider, or delivery by the carrier.
@@ -23,22 +22,24 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_results, treat_none_as_default_value = false)]
-pub struct SmsResult {
-    /// The message's id if the provider accepted it, so that the report finds this row.
-    pub id: String,
-    pub leg: Leg,
-    pub at: Timestamp,
-    pub outcome: LegOutcome,
-    /// The provider's or the carrier's error code. It can be empty.
-    pub code: String,
-    /// One byte of a keyed digest: enough to tell a few phones apart, and too little to find one.
-    pub phone_tag: String,
-    /// Whether a failure may be due to the number alone, which a visitor can choose.
-    pub concerns_number: bool,
-    /// Whether anybody may know that the message was sent.
-    pub is_public: bool,
+table! {
+    #[derive(Debug)]
+    pub struct SmsResult in sms_results (id) {
+        /// The message's id if the provider accepted it, so that the report finds this row.
+        pub id: String,
+        pub leg: Leg,
+        pub at: Timestamp,
+        pub outcome: LegOutcome,
+        /// The provider's or the carrier's error code. It can be empty.
+        pub code: String,
+        /// One byte of a keyed digest: enough to tell a few phones apart, and too little to find
+        /// one.
+        pub phone_tag: String,
+        /// Whether a failure may be due to the number alone, which a visitor can choose.
+        pub concerns_number: bool,
+        /// Whether anybody may know that the message was sent.
+        pub is_public: bool,
+    }
 }
 
 pub fn add(conn: &mut Connection, result: &SmsResult) -> Result<()> {

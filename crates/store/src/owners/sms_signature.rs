@@ -2,17 +2,16 @@
 //! at most one row.
 
 use crate::base::prelude::*;
-use crate::base::schema::sms_signatures;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_signatures, treat_none_as_default_value = false)]
-pub struct SignatureState {
-    pub signature: String,
-    /// A JSON list of the carriers that have not registered the signature.
-    pub faults: String,
-    /// When to query the provider again.
-    pub due_at: Timestamp,
+table! {
+    pub struct SignatureState in sms_signatures (signature) {
+        pub signature: String,
+        /// A JSON list of the carriers that have not registered the signature.
+        pub faults: String,
+        /// When to query the provider again.
+        pub due_at: Timestamp,
+    }
 }
 
 pub fn find(conn: &mut Connection) -> Result<Option<SignatureState>> {

@@ -1,12 +1,20 @@
 //! Tracks when each failed health check may next trigger an alert on each channel.
 
 use crate::base::prelude::*;
-use crate::base::schema::alerts;
 use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// A way to reach the operator.
     pub enum AlertChannel { Sms, Webhook }
+}
+
+diesel::table! {
+    alerts (channel, subject) {
+        channel -> Text,
+        subject -> Text,
+        due_at -> BigInt,
+        failure -> Nullable<Text>,
+    }
 }
 
 pub fn find_due_time(

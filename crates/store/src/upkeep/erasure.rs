@@ -1,9 +1,8 @@
 //! Announced and finished erasures, and the legal holds that block them.
 
 use crate::base::prelude::*;
-use crate::base::schema::{erasure_holds, erasures};
 use crate::ids::CommunityId;
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kinds of data to erase, in the order in which they must be erased.
@@ -19,31 +18,32 @@ column_enum! {
     }
 }
 
-/// An announced or completed erasure of a poll's or a named list's personal data, of a roll
-/// version, or of an import.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = erasures, treat_none_as_default_value = false)]
-pub struct Erasure {
-    /// The id of the poll, list, roll or import to erase.
-    pub subject: String,
-    pub community_id: CommunityId,
-    pub kind: Kind,
-    pub due_at: Timestamp,
-    pub done_at: Option<Timestamp>,
+table! {
+    /// An announced or completed erasure of a poll's or a named list's personal data, of a roll
+    /// version, or of an import.
+    #[derive(Debug)]
+    pub struct Erasure in erasures (subject) {
+        /// The id of the poll, list, roll or import to erase.
+        pub subject: String,
+        pub community_id: CommunityId,
+        pub kind: Kind,
+        pub due_at: Timestamp,
+        pub done_at: Option<Timestamp>,
+    }
 }
 
-/// A legal hold: during a dispute, none of the community's data is erased.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = erasure_holds)]
-pub struct LegalHold {
-    /// The community's id.
-    pub id: CommunityId,
-    /// The reason for the hold, encrypted.
-    pub reason: String,
-    pub placed_at: Timestamp,
-    /// Whether a supervisor placed the hold or took it over. The committee can then neither change
-    /// nor lift it.
-    pub by_supervisor: bool,
+table! {
+    /// A legal hold: during a dispute, none of the community's data is erased.
+    pub struct LegalHold in erasure_holds (id) {
+        /// The community's id.
+        pub id: CommunityId,
+        /// The reason for the hold, encrypted.
+        pub reason: String,
+        pub placed_at: Timestamp,
+        /// Whether a supervisor placed the hold or took it over. The committee can then neither
+        /// change nor lift it.
+        pub by_supervisor: bool,
+    }
 }
 
 /// Records that an erasure has been announced.

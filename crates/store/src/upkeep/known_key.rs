@@ -4,22 +4,24 @@ use diesel::sql_types::Text;
 
 use crate::base::catalog::{TextRow, load_texts};
 use crate::base::prelude::*;
-use crate::base::schema::{known_keys, roll_contacts, rolls};
+use crate::owners::roll::rolls;
+use crate::owners::roll_contact::roll_contacts;
 use crate::upkeep::sealed::Column;
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
 /// The id prefix of the key that is used to look up owners.
 pub const LOOKUP_PREFIX: &str = "lookup.";
 
-/// A key of the secrets file that this database needs.
-#[derive(Queryable, Selectable, Insertable, Debug, Clone)]
-#[diesel(table_name = known_keys, treat_none_as_default_value = false)]
-pub struct KnownKey {
-    /// The section of the secrets file, a dot, and the key's name.
-    pub id: String,
-    /// A digest of the key. It is `None` until a key with this name has been shown to decrypt the
-    /// stored data.
-    pub fingerprint: Option<String>,
+table! {
+    /// A key of the secrets file that this database needs.
+    #[derive(Debug, Clone)]
+    pub struct KnownKey in known_keys (id) {
+        /// The section of the secrets file, a dot, and the key's name.
+        pub id: String,
+        /// A digest of the key. It is `None` until a key with this name has been shown to decrypt
+        /// the stored data.
+        pub fingerprint: Option<String>,
+    }
 }
 
 #[derive(QueryableByName)]

@@ -2,10 +2,11 @@
 
 use diesel::connection::SimpleConnection as _;
 
+use crate::accounts::account::accounts;
+use crate::accounts::community::communities;
 use crate::base::catalog::has_table;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, communities, moves};
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// The state of this database in a move.
@@ -19,11 +20,12 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable, Debug, Clone)]
-#[diesel(table_name = moves)]
-pub struct Move {
-    pub id: String,
-    pub state: MoveState,
+table! {
+    #[derive(Debug, Clone)]
+    pub struct Move in moves (id) {
+        pub id: String,
+        pub state: MoveState,
+    }
 }
 
 /// A marker table that is created in the target first, because its migrations take long enough to

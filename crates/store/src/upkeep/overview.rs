@@ -4,22 +4,24 @@ use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
-use crate::accounts::invitation::Grant;
-use crate::accounts::membership::Role;
+use crate::accounts::community::communities;
+use crate::accounts::invitation::{Grant, invitations};
+use crate::accounts::membership::{Role, memberships};
 use crate::base::prelude::*;
-use crate::base::schema::{
-    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions,
-    poll_agendas, poll_voters, polls, rolls, terms, trustee_boards, turnouts, voter_lists,
-};
-use crate::governance::duty_tick::DutyHolder;
-use crate::governance::issue::IssueState;
-use crate::governance::petition::PetitionRow;
-use crate::governance::term::TermRow;
+use crate::governance::duty_tick::{DutyHolder, duty_ticks};
+use crate::governance::issue::{IssueState, issues};
+use crate::governance::petition::{PetitionRow, petitions};
+use crate::governance::term::{TermRow, terms};
 use crate::ids::{AccountId, CommunityId, PollId};
-use crate::owners::roll::Version;
-use crate::voting::log::TurnoutRow;
-use crate::voting::poll::Poll;
-use crate::voting::poll_agenda::PollAgenda;
+use crate::owners::roll::{Version, rolls};
+use crate::upkeep::erasure::erasures;
+use crate::voting::log::{TurnoutRow, turnouts};
+use crate::voting::objection::objections;
+use crate::voting::opening::openings;
+use crate::voting::poll::{Poll, polls};
+use crate::voting::poll_agenda::{PollAgenda, poll_agendas};
+use crate::voting::trustee::trustee_boards;
+use crate::voting::voter::{poll_voters, voter_lists};
 use crate::{Connection, Result, StoredDate, Timestamp};
 
 const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
@@ -212,7 +214,6 @@ pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Tur
 
 /// How many communities there are, without rehearsals. Both counts need only an index.
 pub fn count_communities(conn: &mut Connection) -> Result<i64> {
-    use crate::base::schema::communities;
     let all: i64 = communities::table.count().get_result(conn)?;
     let rehearsals: i64 = communities::table
         .filter(communities::rehearsal_of.is_not_null())

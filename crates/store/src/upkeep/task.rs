@@ -8,19 +8,21 @@ use yepiao_assembly::list::Purpose;
 
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::base::schema::{
-    board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices,
-    objections, poll_steps, polls, postings, roll_imports, rulings,
-};
-use crate::governance::duty_tick::DutyHolder;
-use crate::governance::named_list::{ListRow, StoredListState};
+use crate::governance::board::board_entries;
+use crate::governance::duty_tick::{DutyHolder, duty_ticks};
+use crate::governance::named_list::{ListRow, StoredListState, named_lists};
 use crate::ids::{CommunityId, PollId};
-use crate::owners::claim::ClaimStatus;
-use crate::owners::message::{MessageStatus, Topic};
-use crate::owners::roll_import::ImportStatus;
-use crate::voting::nomination::NominationStatus;
-use crate::voting::poll_step::StepAction;
-use crate::voting::ruling::RulingState;
+use crate::owners::claim::{ClaimStatus, claims};
+use crate::owners::enrolment::enrolments;
+use crate::owners::message::{MessageStatus, Topic, messages};
+use crate::owners::roll_import::{ImportStatus, roll_imports};
+use crate::upkeep::erasure::erasures;
+use crate::voting::nomination::{NominationStatus, nominations};
+use crate::voting::notice::{notices, postings};
+use crate::voting::objection::objections;
+use crate::voting::poll::polls;
+use crate::voting::poll_step::{StepAction, poll_steps};
+use crate::voting::ruling::{RulingState, rulings};
 use crate::{Connection, Result, Timestamp};
 
 /// The number of open tasks, and the time since which the oldest one has been waiting.
@@ -33,22 +35,25 @@ pub enum ClaimKinds {
     Registrations,
 }
 
+diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
+diesel::allow_tables_to_appear_in_same_query!(rulings, polls);
+diesel::allow_tables_to_appear_in_same_query!(poll_steps, polls);
+
 /// Counts the owners' claims that are ready for review.
 pub fn claim_backlog(
     conn: &mut Connection,
     community: &CommunityId,
     kinds: ClaimKinds,
 ) -> Result<Backlog> {
-    use crate::base::schema::enrolments::dsl::{
-        community_id, created_at, enrolments, sent_at, state, way,
-    };
-
-    let rows = enrolments.filter(community_id.eq(community)).filter(state.eq(ClaimStatus::Open));
-    let rows = rows.select((count_star(), min(created_at)));
+    let rows = enrolments::table
+        .filter(enrolments::community_id.eq(community))
+        .filter(enrolments::state.eq(ClaimStatus::Open))
+        .select((count_star(), min(enrolments::created_at)));
+    let is_sent = enrolments::sent_at.is_not_null();
     Ok(match kinds {
-        ClaimKinds::All => rows.filter(way.is_null().or(sent_at.is_not_null())).first(conn)?,
+        ClaimKinds::All => rows.filter(enrolments::way.is_null().or(is_sent)).first(conn)?,
         ClaimKinds::Registrations => {
-            rows.filter(way.is_not_null().and(sent_at.is_not_null())).first(conn)?
+            rows.filter(enrolments::way.is_not_null().and(is_sent)).first(conn)?
         }
     })
 }

@@ -8,15 +8,24 @@ use std::slice;
 use diesel::dsl::sql;
 use diesel::sql_types::{Bool, Text};
 
+use crate::accounts::audit::{audit_entries, chains};
+use crate::accounts::community::communities;
+use crate::base::file::{file_contents, files};
 use crate::base::guards;
 use crate::base::prelude::*;
-use crate::base::schema::{
-    audit_entries, chains, communities, file_contents, files, log_leaves, named_lists, nominations,
-    notices, polls, postings, releases, slips,
-};
 use crate::base::stored_bytes::{release_community, release_door_photos};
+use crate::governance::named_list::named_lists;
 use crate::ids::{CommunityId, FileId, NamedListId, PollId};
+use crate::voting::log::log_leaves;
+use crate::voting::nomination::nominations;
+use crate::voting::notice::{notices, postings};
+use crate::voting::poll::polls;
+use crate::voting::release::releases;
+use crate::voting::slip::slips;
 use crate::{Connection, Result};
+
+diesel::allow_tables_to_appear_in_same_query!(releases, slips);
+diesel::allow_tables_to_appear_in_same_query!(file_contents, files);
 
 /// Deletes the rows whose `column` is one of `ids`. The table names are separated by spaces, and a
 /// table with a foreign key must come before the table that it refers to.

@@ -4,33 +4,32 @@ use yepiao_election::channels::line::Channel;
 use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
-use crate::base::schema::ballots;
 use crate::ids::PollId;
-use crate::{Connection, Result, insert_many};
+use crate::{Connection, Result, insert_many, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = ballots, treat_none_as_default_value = false)]
-pub struct Ballot {
-    pub poll_id: PollId,
-    /// Index of the ballot's leaf in the log.
-    pub idx: i64,
-    /// The voter's public credential.
-    pub credential: String,
-    /// SHA-256 of the serialized ballot, hexadecimal.
-    pub digest: String,
-    /// The serialized ballot.
-    pub ballot: String,
-    pub channel: Channel,
-    /// How the voter's identity was verified.
-    pub level: Identification,
-    /// Digest of the slip's serial, hexadecimal.
-    pub serial_digest: String,
-    /// JSON with the witnesses' names and their approvals.
-    pub attested_by: String,
-    /// Index of the leaf that voided the ballot.
-    pub void_idx: Option<i64>,
-    /// Whether the voter was notified of this ballot.
-    pub told: bool,
+table! {
+    pub struct Ballot in ballots (poll_id, idx) {
+        pub poll_id: PollId,
+        /// Index of the ballot's leaf in the log.
+        pub idx: i64,
+        /// The voter's public credential.
+        pub credential: String,
+        /// SHA-256 of the serialized ballot, hexadecimal.
+        pub digest: String,
+        /// The serialized ballot.
+        pub ballot: String,
+        pub channel: Channel,
+        /// How the voter's identity was verified.
+        pub level: Identification,
+        /// Digest of the slip's serial, hexadecimal.
+        pub serial_digest: String,
+        /// JSON with the witnesses' names and their approvals.
+        pub attested_by: String,
+        /// Index of the leaf that voided the ballot.
+        pub void_idx: Option<i64>,
+        /// Whether the voter was notified of this ballot.
+        pub told: bool,
+    }
 }
 
 pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {

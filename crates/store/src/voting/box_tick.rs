@@ -1,17 +1,16 @@
 //! The ticks from the lists at the ballot boxes.
 
 use crate::base::prelude::*;
-use crate::base::schema::box_ticks;
 use crate::ids::PollId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, table};
 
-#[derive(Insertable)]
-#[diesel(table_name = box_ticks, treat_none_as_default_value = false)]
-pub struct Tick {
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    pub entered_at: Timestamp,
+table! {
+    pub struct Tick in box_ticks (poll_id, number) {
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        pub entered_at: Timestamp,
+    }
 }
 
 /// Returns when a voter's tick was entered.

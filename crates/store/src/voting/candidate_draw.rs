@@ -1,26 +1,25 @@
 //! Random draws that decide the order of candidates.
 
 use crate::base::prelude::*;
-use crate::base::schema::candidate_draws;
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A random draw. The announcement never changes; the seed is added once.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_draws, treat_none_as_default_value = false)]
-pub struct Draw {
-    pub poll_id: PollId,
-    /// Number of the draw in its poll, from 0.
-    pub seq: i64,
-    /// The entries to be ordered, as a JSON array of strings.
-    pub entrants: String,
-    pub source: String,
-    /// The earliest time at which the seed can be known.
-    pub seed_from: Timestamp,
-    pub announced_at: Timestamp,
-    pub seed: Option<String>,
-    /// When the seed was entered.
-    pub seeded_at: Option<Timestamp>,
+table! {
+    /// A random draw. The announcement never changes; the seed is added once.
+    pub struct Draw in candidate_draws (poll_id, seq) {
+        pub poll_id: PollId,
+        /// Number of the draw in its poll, from 0.
+        pub seq: i64,
+        /// The entries to be ordered, as a JSON array of strings.
+        pub entrants: String,
+        pub source: String,
+        /// The earliest time at which the seed can be known.
+        pub seed_from: Timestamp,
+        pub announced_at: Timestamp,
+        pub seed: Option<String>,
+        /// When the seed was entered.
+        pub seeded_at: Option<Timestamp>,
+    }
 }
 
 /// Inserts a draw. Returns `StoreError::Duplicate` if its number is already taken.

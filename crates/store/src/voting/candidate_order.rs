@@ -1,9 +1,8 @@
 //! The rule for the order of the published candidates.
 
 use crate::base::prelude::*;
-use crate::base::schema::candidate_orders;
 use crate::ids::PollId;
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// How the candidates were ordered: by the surname's stroke count (姓氏笔画) or by a random
@@ -11,20 +10,20 @@ column_enum! {
     pub enum OrderRule { Strokes, Draw }
 }
 
-/// How the published list of candidates was ordered.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_orders, treat_none_as_default_value = false)]
-pub struct Order {
-    pub poll_id: PollId,
-    pub rule: OrderRule,
-    /// Number of the draw, if a draw decided the order.
-    pub draw_seq: Option<i64>,
-    /// The groups of names whose order the rule does not decide, as a JSON array.
-    pub undecided: String,
-    /// The reason given for the order of tied names.
-    pub reason: Option<String>,
-    /// JSON array of nomination ids, in order.
-    pub nominations: String,
+table! {
+    /// How the published list of candidates was ordered.
+    pub struct Order in candidate_orders (poll_id) {
+        pub poll_id: PollId,
+        pub rule: OrderRule,
+        /// Number of the draw, if a draw decided the order.
+        pub draw_seq: Option<i64>,
+        /// The groups of names whose order the rule does not decide, as a JSON array.
+        pub undecided: String,
+        /// The reason given for the order of tied names.
+        pub reason: Option<String>,
+        /// JSON array of nomination ids, in order.
+        pub nominations: String,
+    }
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Order>> {

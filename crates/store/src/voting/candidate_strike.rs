@@ -1,24 +1,24 @@
 //! Candidates who were removed from the list after the announcement.
 
 use crate::base::prelude::*;
-use crate::base::schema::candidate_strikes;
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// The removal of a candidate from the list.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_strikes, treat_none_as_default_value = false)]
-pub struct CandidateRemoval {
-    pub poll_id: PollId,
-    /// The candidate's position in the published list, starting at 0.
-    pub candidate: i64,
-    /// The document that records the removal, as canonical JSON.
-    pub document: String,
-    pub struck_at: Timestamp,
-    /// The account that recorded the removal; `None` if the candidate withdrew.
-    pub struck_by: Option<AccountId>,
-    /// Index of the log entry with the document's digest; `None` until voting begins.
-    pub log_idx: Option<i64>,
+table! {
+    /// The removal of a candidate from the list.
+    #[derive(Debug, Clone)]
+    pub struct CandidateRemoval in candidate_strikes (poll_id, candidate) {
+        pub poll_id: PollId,
+        /// The candidate's position in the published list, starting at 0.
+        pub candidate: i64,
+        /// The document that records the removal, as canonical JSON.
+        pub document: String,
+        pub struck_at: Timestamp,
+        /// The account that recorded the removal; `None` if the candidate withdrew.
+        pub struck_by: Option<AccountId>,
+        /// Index of the log entry with the document's digest; `None` until voting begins.
+        pub log_idx: Option<i64>,
+    }
 }
 
 /// Inserts a removal. Returns `StoreError::Duplicate` if the candidate was already removed.

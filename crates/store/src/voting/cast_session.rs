@@ -4,43 +4,46 @@ use diesel::dsl::exists;
 use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
-use crate::base::schema::{cast_sessions, mandates, slips, used_nonces};
 use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
-use crate::voting::mandate::MandateKind;
-use crate::{Connection, Result, Timestamp, load_where_in, plus_one};
+use crate::voting::mandate::{MandateKind, mandates};
+use crate::voting::slip::slips;
+use crate::{Connection, Result, Timestamp, load_where_in, plus_one, table};
 
-#[derive(Queryable, Selectable, Insertable, Clone)]
-#[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
-pub struct CastSession {
-    /// SHA-256 of the session secret. The secret itself is kept by the voter's browser.
-    pub id: CastSessionId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    /// The public credential. The voter has proved possession of the matching private credential.
-    pub credential: String,
-    /// The slip with which the session began.
-    pub slip_id: SlipId,
-    /// Digest of the slip's serial, in the form in which it appears in the poll's record.
-    pub serial_digest: String,
-    pub begun_at: Timestamp,
-    pub expires_at: Timestamp,
-    /// Keyed digest of the digits that the page shows to a witness.
-    pub pairing: String,
-    /// Number of attempts to enter the pairing digits or the last four characters of the ID number.
-    pub attempts: i64,
-    /// How the voter's identity was verified.
-    pub level: Option<Identification>,
-    /// JSON with the witnesses' names and their approvals.
-    pub attested_by: String,
-    /// When the voter was identified.
-    pub confirmed_at: Option<Timestamp>,
-    /// Digest of the reference that identifies this session to the real-name service.
-    pub reference: Option<String>,
-    /// When the real-name service reported a person other than the voter.
-    pub another_at: Option<Timestamp>,
-    /// The in-person check, made in advance, by which the voter was identified.
-    pub check_id: Option<IdentityCheckId>,
+table! {
+    #[derive(Clone)]
+    pub struct CastSession in cast_sessions (id) {
+        /// SHA-256 of the session secret. The secret itself is kept by the voter's browser.
+        pub id: CastSessionId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        /// The public credential. The voter has proved possession of the matching private
+        /// credential.
+        pub credential: String,
+        /// The slip with which the session began.
+        pub slip_id: SlipId,
+        /// Digest of the slip's serial, in the form in which it appears in the poll's record.
+        pub serial_digest: String,
+        pub begun_at: Timestamp,
+        pub expires_at: Timestamp,
+        /// Keyed digest of the digits that the page shows to a witness.
+        pub pairing: String,
+        /// Number of attempts to enter the pairing digits or the last four characters of the ID
+        /// number.
+        pub attempts: i64,
+        /// How the voter's identity was verified.
+        pub level: Option<Identification>,
+        /// JSON with the witnesses' names and their approvals.
+        pub attested_by: String,
+        /// When the voter was identified.
+        pub confirmed_at: Option<Timestamp>,
+        /// Digest of the reference that identifies this session to the real-name service.
+        pub reference: Option<String>,
+        /// When the real-name service reported a person other than the voter.
+        pub another_at: Option<Timestamp>,
+        /// The in-person check, made in advance, by which the voter was identified.
+        pub check_id: Option<IdentityCheckId>,
+    }
 }
 
 impl CastSession {
@@ -50,6 +53,16 @@ impl CastSession {
         self.id.chars().take(8).collect()
     }
 }
+
+diesel::table! {
+    used_nonces (digest) {
+        digest -> Text,
+        expires_at -> BigInt,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
+diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);
 
 pub fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
     Ok(diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)?)
@@ -164,7 +177,7 @@ pub fn increment_attempts(conn: &mut Connection, id: &CastSessionId, max: i64) -
 
 /// Undoes this transaction's increment of the attempt counter.
 pub fn refund_attempt(conn: &mut Connection, id: &CastSessionId) -> Result<()> {
-    let one_less = std::ops::Sub::sub(cast_sessions::attempts, 1_i64);
+    let one_less = std::ops::Sub::sub(cast_sessions::attempts.assume_not_null(), 1_i64);
     diesel::update(cast_sessions::table.find(id))
         .set(cast_sessions::attempts.eq(one_less))
         .execute(conn)?;

@@ -3,38 +3,39 @@
 use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
-use crate::base::schema::{closing_signatures, counts, results, trustee_shares};
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-/// The progress of counting a poll's votes.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = counts, treat_none_as_default_value = false)]
-pub struct Count {
-    pub poll_id: PollId,
-    /// Number of submissions by trustees. Transactions update this column to lock the count's row.
-    pub handed_in: i64,
-    /// The signed tally sheet of the paper ballots, with exact areas.
-    pub sheet: String,
-    pub begun_at: Timestamp,
-    /// The encrypted tally with one vote per voter, canonical JSON.
-    pub people_tally: Option<String>,
-    /// The encrypted tally weighted by area, canonical JSON.
-    pub area_tally: Option<String>,
-    /// Number of ballots in the encrypted tallies.
-    pub ballots: Option<i64>,
-    /// Total area of the voters whose ballots are in the encrypted tallies, in 0.01 m².
-    pub area: Option<i64>,
-    /// The closing statement that the trustees sign.
-    pub statement: Option<String>,
-    /// When the sums were computed.
-    pub(crate) tallied_at: Option<Timestamp>,
-    /// When the closing statement reached the required number of signatures.
-    pub signed_at: Option<Timestamp>,
-    /// When the required number of trustees' shares was reached.
-    pub complete_at: Option<Timestamp>,
-    /// JSON with the number of tallied ballots for each ID method.
-    pub(crate) id_methods: Option<String>,
+table! {
+    /// The progress of counting a poll's votes.
+    #[derive(Debug, Clone)]
+    pub struct Count in counts (poll_id) {
+        pub poll_id: PollId,
+        /// Number of submissions by trustees. Transactions update this column to lock the count's
+        /// row.
+        pub handed_in: i64,
+        /// The signed tally sheet of the paper ballots, with exact areas.
+        pub sheet: String,
+        pub begun_at: Timestamp,
+        /// The encrypted tally with one vote per voter, canonical JSON.
+        pub people_tally: Option<String>,
+        /// The encrypted tally weighted by area, canonical JSON.
+        pub area_tally: Option<String>,
+        /// Number of ballots in the encrypted tallies.
+        pub ballots: Option<i64>,
+        /// Total area of the voters whose ballots are in the encrypted tallies, in 0.01 m².
+        pub area: Option<i64>,
+        /// The closing statement that the trustees sign.
+        pub statement: Option<String>,
+        /// When the sums were computed.
+        pub(crate) tallied_at: Option<Timestamp>,
+        /// When the closing statement reached the required number of signatures.
+        pub signed_at: Option<Timestamp>,
+        /// When the required number of trustees' shares was reached.
+        pub complete_at: Option<Timestamp>,
+        /// JSON with the number of tallied ballots for each ID method.
+        pub(crate) id_methods: Option<String>,
+    }
 }
 
 /// A trustee's submission.
@@ -65,34 +66,36 @@ pub struct Tally {
     pub id_methods: String,
 }
 
-/// The result of a count.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = results, treat_none_as_default_value = false)]
-pub struct Outcome {
-    pub poll_id: PollId,
-    /// Number of log entries in the record.
-    pub size: i64,
-    /// The decrypted tally with one vote per voter, canonical JSON.
-    pub people: String,
-    /// The decrypted tally weighted by area, canonical JSON.
-    pub area: String,
-    /// The current certificate, with exact areas.
-    pub certificate: String,
-    /// SHA-256 of the original record as the public gets it, hexadecimal.
-    pub record: String,
-    pub counted_at: Timestamp,
-    /// Whether the record has the revised README files, which explain what the totals can reveal.
-    pub revised_readme: bool,
-    /// The rulings with their exact documents, one on each line, if the result was corrected.
-    pub corrections: Option<String>,
-    /// SHA-256 of the record with all corrections and its supplement, once it has been written.
-    pub corrected_record: Option<String>,
-    /// Number of log entries that the record's supplement covers, if it has one.
-    pub supplement_size: Option<i64>,
-    /// The public edition of `certificate`, if the record has editions.
-    pub public_certificate: Option<String>,
-    /// The public certificate from before any correction, if the record has editions.
-    pub public_original: Option<String>,
+table! {
+    /// The result of a count.
+    #[derive(Debug, Clone)]
+    pub struct Outcome in results (poll_id) {
+        pub poll_id: PollId,
+        /// Number of log entries in the record.
+        pub size: i64,
+        /// The decrypted tally with one vote per voter, canonical JSON.
+        pub people: String,
+        /// The decrypted tally weighted by area, canonical JSON.
+        pub area: String,
+        /// The current certificate, with exact areas.
+        pub certificate: String,
+        /// SHA-256 of the original record as the public gets it, hexadecimal.
+        pub record: String,
+        pub counted_at: Timestamp,
+        /// Whether the record has the revised README files, which explain what the totals can
+        /// reveal.
+        pub revised_readme: bool,
+        /// The rulings with their exact documents, one on each line, if the result was corrected.
+        pub corrections: Option<String>,
+        /// SHA-256 of the record with all corrections and its supplement, once it has been written.
+        pub corrected_record: Option<String>,
+        /// Number of log entries that the record's supplement covers, if it has one.
+        pub supplement_size: Option<i64>,
+        /// The public edition of `certificate`, if the record has editions.
+        pub public_certificate: Option<String>,
+        /// The public certificate from before any correction, if the record has editions.
+        pub public_original: Option<String>,
+    }
 }
 
 impl Outcome {
@@ -133,6 +136,24 @@ const DUE_COUNTS_SQL: &str = "
     SELECT poll_id, TRUE, TRUE, TRUE FROM results
     WHERE (corrections IS NOT NULL OR supplement_size IS NOT NULL) AND corrected_record IS NULL
     ORDER BY 1";
+
+diesel::table! {
+    closing_signatures (poll_id, place) {
+        poll_id -> Text,
+        place -> BigInt,
+        signature -> Text,
+        at -> BigInt,
+    }
+}
+
+diesel::table! {
+    trustee_shares (poll_id, place) {
+        poll_id -> Text,
+        place -> BigInt,
+        share -> Text,
+        at -> BigInt,
+    }
+}
 
 /// Lists the closed polls that are not waiting for ballot boxes, a tally sheet or trustees. Also
 /// lists the polls whose corrected record has not been written.

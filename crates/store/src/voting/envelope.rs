@@ -2,9 +2,8 @@
 //! notes about envelopes that go into the poll's record.
 
 use crate::base::prelude::*;
-use crate::base::schema::{box_scans, envelope_entries as entries, envelope_notes as notes};
 use crate::ids::{AccountId, PaperId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The teller's judgement of an envelope before it goes into the box.
@@ -28,68 +27,82 @@ column_enum! {
     }
 }
 
-/// An envelope that a teller has seen, but that could not be recorded yet.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = entries, treat_none_as_default_value = false)]
-pub struct Entry {
-    pub paper_id: PaperId,
-    pub account_id: AccountId,
-    pub poll_id: PollId,
-    pub name: String,
-    /// The teller's judgement.
-    pub envelope: EnvelopeVerdict,
-    pub received_at: Timestamp,
-    /// The box that was already full. Stored entries from an offline form have none.
-    pub box_name: Option<String>,
+table! {
+    /// An envelope that a teller has seen, but that could not be recorded yet.
+    pub struct Entry in envelope_entries (paper_id, account_id) {
+        pub paper_id: PaperId,
+        pub account_id: AccountId,
+        pub poll_id: PollId,
+        pub name: String,
+        /// The teller's judgement.
+        pub envelope: EnvelopeVerdict,
+        pub received_at: Timestamp,
+        /// The box that was already full. Stored entries from an offline form have none.
+        pub box_name: Option<String>,
+    }
+}
+
+diesel::table! {
+    envelope_notes (poll_id, log_idx) {
+        poll_id -> Text,
+        log_idx -> BigInt,
+        document -> Text,
+    }
 }
 
 /// Stores a teller's entry. It replaces that teller's earlier entry for the same envelope.
 pub fn save_entry(conn: &mut Connection, entry: &Entry) -> Result<()> {
-    diesel::delete(entries::table.find((&entry.paper_id, &entry.account_id))).execute(conn)?;
-    diesel::insert_into(entries::table).values(entry).execute(conn)?;
+    diesel::delete(envelope_entries::table.find((&entry.paper_id, &entry.account_id)))
+        .execute(conn)?;
+    diesel::insert_into(envelope_entries::table).values(entry).execute(conn)?;
     Ok(())
 }
 
 /// All pending entries of a poll.
 pub fn entries(conn: &mut Connection, poll: &PollId) -> Result<Vec<Entry>> {
-    let rows = entries::table
-        .filter(entries::poll_id.eq(poll))
-        .order((entries::paper_id, entries::account_id));
+    let rows = envelope_entries::table
+        .filter(envelope_entries::poll_id.eq(poll))
+        .order((envelope_entries::paper_id, envelope_entries::account_id));
     Ok(rows.select(Entry::as_select()).load(conn)?)
 }
 
 /// Deletes the tellers' entries for a paper ballot.
 pub fn remove_entries(conn: &mut Connection, paper: &PaperId) -> Result<()> {
-    diesel::delete(entries::table.filter(entries::paper_id.eq(paper))).execute(conn)?;
+    diesel::delete(envelope_entries::table.filter(envelope_entries::paper_id.eq(paper)))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Inserts the note about the paper ballot at log index `idx`.
 pub fn add_note(conn: &mut Connection, poll: &PollId, idx: i64, document: &str) -> Result<()> {
-    let row = (notes::poll_id.eq(poll), notes::log_idx.eq(idx), notes::document.eq(document));
-    diesel::insert_into(notes::table).values(row).execute(conn)?;
+    let row = (
+        envelope_notes::poll_id.eq(poll),
+        envelope_notes::log_idx.eq(idx),
+        envelope_notes::document.eq(document),
+    );
+    diesel::insert_into(envelope_notes::table).values(row).execute(conn)?;
     Ok(())
 }
 
 /// A poll's notes in the order of the log.
 pub fn notes(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
-    Ok(notes::table
-        .filter(notes::poll_id.eq(poll))
-        .order(notes::log_idx)
-        .select(notes::document)
+    Ok(envelope_notes::table
+        .filter(envelope_notes::poll_id.eq(poll))
+        .order(envelope_notes::log_idx)
+        .select(envelope_notes::document)
         .load(conn)?)
 }
 
-/// An envelope that was taken out of a ballot box.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = box_scans, treat_none_as_default_value = false)]
-pub struct BoxScan {
-    pub paper_id: PaperId,
-    pub poll_id: PollId,
-    pub box_name: String,
-    /// Whether the envelope had already been recorded before it went into the box.
-    pub was_recorded: bool,
-    pub scanned_at: Timestamp,
+table! {
+    /// An envelope that was taken out of a ballot box.
+    pub struct BoxScan in box_scans (paper_id) {
+        pub paper_id: PaperId,
+        pub poll_id: PollId,
+        pub box_name: String,
+        /// Whether the envelope had already been recorded before it went into the box.
+        pub was_recorded: bool,
+        pub scanned_at: Timestamp,
+    }
 }
 
 pub fn add_scan(conn: &mut Connection, scan: &BoxScan) -> Result<()> {

@@ -3,9 +3,16 @@
 use std::ops::Range;
 
 use crate::base::prelude::*;
-use crate::base::schema::exact_facts;
 use crate::ids::PollId;
 use crate::{Connection, Result};
+
+diesel::table! {
+    exact_facts (poll_id, idx) {
+        poll_id -> Text,
+        idx -> BigInt,
+        document -> Text,
+    }
+}
 
 /// Stores the document that the log entry at `index` names.
 pub fn add(conn: &mut Connection, poll: &PollId, index: i64, document: &str) -> Result<()> {

@@ -3,36 +3,38 @@
 use yepiao_election::roll::UnitAddress;
 
 use crate::base::prelude::*;
-use crate::base::schema::late_owners;
 use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in};
+use crate::{
+    BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in, table,
+};
 
 column_enum! {
     /// Whether a second person has agreed that the change applies to the poll.
     pub enum LateOwnerState { Waiting, Approved, Declined }
 }
 
-/// The state of one change in one poll.
-#[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = late_owners, treat_none_as_default_value = false)]
-pub struct LateOwner {
-    pub id: LateOwnerId,
-    pub poll_id: PollId,
-    pub building: String,
-    pub stair: String,
-    pub room: String,
-    /// The version of the roll that made the change.
-    pub roll_number: i64,
-    pub claim_id: Option<ClaimId>,
-    /// The names, as encrypted JSON. Rows from 0.5.0 have none, and add the claimant.
-    pub content: Option<String>,
-    pub state: LateOwnerState,
-    /// The account that changed the roll or confirmed the claim.
-    pub confirmed_by: AccountId,
-    pub confirmed_at: Timestamp,
-    /// The account that approved or declined it afterwards.
-    pub reviewed_by: Option<AccountId>,
-    pub reviewed_at: Option<Timestamp>,
+table! {
+    /// The state of one change in one poll.
+    #[derive(Clone)]
+    pub struct LateOwner in late_owners (id) {
+        pub id: LateOwnerId,
+        pub poll_id: PollId,
+        pub building: String,
+        pub stair: String,
+        pub room: String,
+        /// The version of the roll that made the change.
+        pub roll_number: i64,
+        pub claim_id: Option<ClaimId>,
+        /// The names, as encrypted JSON. Rows from 0.5.0 have none, and add the claimant.
+        pub content: Option<String>,
+        pub state: LateOwnerState,
+        /// The account that changed the roll or confirmed the claim.
+        pub confirmed_by: AccountId,
+        pub confirmed_at: Timestamp,
+        /// The account that approved or declined it afterwards.
+        pub reviewed_by: Option<AccountId>,
+        pub reviewed_at: Option<Timestamp>,
+    }
 }
 
 impl LateOwner {

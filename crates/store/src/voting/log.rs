@@ -9,84 +9,81 @@ use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
 use crate::StoreError;
-use crate::base::clock::Watch;
+use crate::base::clock::{Watch, clock};
 use crate::base::prelude::*;
-use crate::base::schema::{
-    ballots, clock, log_leaves, log_tiles, logs, older_records, participation, restored_logs,
-    turnouts, voter_lists,
-};
 use crate::base::together::{Change, execute_together};
 use crate::ids::PollId;
-use crate::voting::ballot::{self, Ballot};
+use crate::voting::ballot::{self, Ballot, ballots};
+use crate::voting::restoration::restored_logs;
+use crate::voting::voter::voter_lists;
 use crate::{
     BATCH_SIZE, Connection, Result, Timestamp, column_plus, insert_many, load_where_in, plus_one,
+    table,
 };
 
-#[derive(Queryable, Selectable, Insertable, Clone)]
-#[diesel(table_name = logs, treat_none_as_default_value = false)]
-pub struct Log {
-    pub poll_id: PollId,
-    /// The log's name, in the form `<host>/<poll>`.
-    pub origin: String,
-    /// The election's fingerprint φ.
-    pub phi: String,
-    /// The rule that applies if a voter votes both on paper and electronically.
-    pub conflict: ConflictRule,
-    /// The rule that says whether a voter may vote again.
-    pub revote: RevoteRule,
-    /// Whether electronic ballots are accepted.
-    pub electronic: bool,
-    /// End of the voting.
-    pub ends_at: Timestamp,
-    /// The latest time to which voting may be extended; `None` if it cannot be extended.
-    pub extend_until: Option<Timestamp>,
-    /// The new end time of the voting, if it was extended.
-    pub extended_to: Option<Timestamp>,
-    /// Number of leaves.
-    pub size: i64,
-    /// Roots of the Merkle tree's complete subtrees, hexadecimal.
-    pub parts: String,
-    /// Time of the last leaf, or of a later tally or ruling. No new leaf gets an earlier time.
-    pub last_at: Timestamp,
-    /// Time of the `close` entry.
-    pub closed_at: Option<Timestamp>,
-    /// Log index of the `sheet` entry. Despite the name, this is not a time.
-    pub sheet_at: Option<i64>,
-    /// The poll's last logged state.
-    pub state: Option<LogState>,
-    /// [`lock`] increments it, because SQLite has no `FOR UPDATE`. Nothing reads it.
-    pub appended: i64,
+table! {
+    #[derive(Clone)]
+    pub struct Log in logs (poll_id) {
+        pub poll_id: PollId,
+        /// The log's name, in the form `<host>/<poll>`.
+        pub origin: String,
+        /// The election's fingerprint φ.
+        pub phi: String,
+        /// The rule that applies if a voter votes both on paper and electronically.
+        pub conflict: ConflictRule,
+        /// The rule that says whether a voter may vote again.
+        pub revote: RevoteRule,
+        /// Whether electronic ballots are accepted.
+        pub electronic: bool,
+        /// End of the voting.
+        pub ends_at: Timestamp,
+        /// The latest time to which voting may be extended; `None` if it cannot be extended.
+        pub extend_until: Option<Timestamp>,
+        /// The new end time of the voting, if it was extended.
+        pub extended_to: Option<Timestamp>,
+        /// Number of leaves.
+        pub size: i64,
+        /// Roots of the Merkle tree's complete subtrees, hexadecimal.
+        pub parts: String,
+        /// Time of the last leaf, or of a later tally or ruling. No new leaf gets an earlier time.
+        pub last_at: Timestamp,
+        /// Time of the `close` entry.
+        pub closed_at: Option<Timestamp>,
+        /// Log index of the `sheet` entry. Despite the name, this is not a time.
+        pub sheet_at: Option<i64>,
+        /// The poll's last logged state.
+        pub state: Option<LogState>,
+        /// [`lock`] increments it, because SQLite has no `FOR UPDATE`. Nothing reads it.
+        pub appended: i64,
+    }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = log_leaves, treat_none_as_default_value = false)]
-pub struct Leaf {
-    pub poll_id: PollId,
-    /// The leaf's index.
-    pub idx: i64,
-    /// The leaf's content, as canonical JSON.
-    pub leaf: String,
-    /// The leaf's hash in the Merkle tree, hexadecimal.
-    pub hash: String,
+table! {
+    pub struct Leaf in log_leaves (poll_id, idx) {
+        pub poll_id: PollId,
+        /// The leaf's index.
+        pub idx: i64,
+        /// The leaf's content, as canonical JSON.
+        pub leaf: String,
+        /// The leaf's hash in the Merkle tree, hexadecimal.
+        pub hash: String,
+    }
 }
 
-/// The participation of one voter according to the log.
-#[derive(Queryable, QueryableByName, Selectable, Insertable, AsChangeset, Clone)]
-#[diesel(
-    table_name = participation,
-    treat_none_as_default_value = false,
-    treat_none_as_null = true
-)]
-pub struct Participation {
-    pub poll_id: PollId,
-    /// The voter's public credential.
-    pub credential: String,
-    /// Number of ballots that are not void.
-    pub ballots: i64,
-    /// Leaf index of the last ballot that is not void.
-    pub ballot_idx: Option<i64>,
-    /// Leaf index of the voter's paper ballot.
-    pub paper_idx: Option<i64>,
+table! {
+    /// The participation of one voter according to the log.
+    #[derive(QueryableByName, AsChangeset, Clone)]
+    pub struct Participation in participation (poll_id, credential) {
+        pub poll_id: PollId,
+        /// The voter's public credential.
+        pub credential: String,
+        /// Number of ballots that are not void.
+        pub ballots: i64,
+        /// Leaf index of the last ballot that is not void.
+        pub ballot_idx: Option<i64>,
+        /// Leaf index of the voter's paper ballot.
+        pub paper_idx: Option<i64>,
+    }
 }
 
 impl Participation {
@@ -147,6 +144,31 @@ pub struct TurnoutRow {
     #[diesel(sql_type = Nullable<BigInt>)]
     pub entitled_area: Option<i64>,
 }
+
+diesel::table! {
+    older_records (poll_id) {
+        poll_id -> Text,
+    }
+}
+
+diesel::table! {
+    turnouts (poll_id) {
+        poll_id -> Text,
+        people -> BigInt,
+        area -> BigInt,
+        has_reached_quorum -> Bool,
+    }
+}
+
+diesel::table! {
+    log_tiles (poll_id, number) {
+        poll_id -> Text,
+        number -> BigInt,
+        hash -> Text,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(turnouts, voter_lists);
 
 /// Whether version 0.7.0 or earlier logged the poll's tally sheet or its cancellation.
 pub fn has_older_record(conn: &mut Connection, poll: &PollId) -> Result<bool> {

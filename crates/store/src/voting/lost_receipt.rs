@@ -1,10 +1,26 @@
 //! Receipts that owners submitted for ballots that are missing from a restored log.
 
+use self::lost_receipts::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::held_receipts;
-use crate::base::schema::lost_receipts::dsl;
 use crate::ids::PollId;
 use crate::{Connection, Result};
+
+diesel::table! {
+    held_receipts (poll_id, digest) {
+        poll_id -> Text,
+        digest -> Text,
+        receipt -> Text,
+    }
+}
+
+diesel::table! {
+    lost_receipts (poll_id, digest) {
+        poll_id -> Text,
+        digest -> Text,
+        idx -> BigInt,
+        receipt -> Text,
+    }
+}
 
 /// Stores a receipt with the index of the log entry that contains its digest.
 pub fn add(

@@ -1,35 +1,37 @@
 //! Mandates: proxies, guardians and helpers.
 
 use crate::base::prelude::*;
-use crate::base::schema::{mandates, poll_voters};
 use crate::ids::{AccountId, MandateId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::voting::voter::poll_voters;
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kind of mandate: proxy (委托), guardian (监护) or help (帮扶).
     pub enum MandateKind { Proxy, Guardian, Help }
 }
 
-/// Permission for somebody to vote on behalf of a voter, or to help the voter vote.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = mandates, treat_none_as_default_value = false)]
-pub struct Mandate {
-    /// UUIDv7.
-    pub id: MandateId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    pub kind: MandateKind,
-    /// Keyed digest of the ID number of the person who acts for the voter.
-    pub agent: Option<String>,
-    /// The terms of the mandate, as encrypted JSON.
-    pub terms: String,
-    pub recorded_by: AccountId,
-    pub recorded_at: Timestamp,
-    /// When it was used to vote.
-    pub used_at: Option<Timestamp>,
-    pub withdrawn_at: Option<Timestamp>,
+table! {
+    /// Permission for somebody to vote on behalf of a voter, or to help the voter vote.
+    pub struct Mandate in mandates (id) {
+        /// UUIDv7.
+        pub id: MandateId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        pub kind: MandateKind,
+        /// Keyed digest of the ID number of the person who acts for the voter.
+        pub agent: Option<String>,
+        /// The terms of the mandate, as encrypted JSON.
+        pub terms: String,
+        pub recorded_by: AccountId,
+        pub recorded_at: Timestamp,
+        /// When it was used to vote.
+        pub used_at: Option<Timestamp>,
+        pub withdrawn_at: Option<Timestamp>,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(mandates, poll_voters);
 
 pub fn add(conn: &mut Connection, mandate: &Mandate) -> Result<()> {
     diesel::insert_into(mandates::table).values(mandate).execute(conn)?;

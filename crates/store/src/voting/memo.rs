@@ -1,28 +1,27 @@
 //! Staff notes about a poll.
 
 use crate::base::prelude::*;
-use crate::base::schema::memos;
 use crate::ids::{AccountId, MemoId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a memo records.
     pub enum MemoKind { BoxSeal, Boxes, BoxesInUse, Dispute, HandOut, Reversal, Settlement, Signer, SkippedImports, DraftKey, EarlyEnd, LockOuts, Minutes, Office, Offline, Replacement }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = memos, treat_none_as_default_value = false)]
-pub struct Memo {
-    /// UUIDv7.
-    pub id: MemoId,
-    pub poll_id: PollId,
-    pub kind: MemoKind,
-    /// Position among the memos of this kind, from 0.
-    pub place: i64,
-    /// The memo's content, as encrypted JSON.
-    pub content: String,
-    pub recorded_by: AccountId,
-    pub recorded_at: Timestamp,
+table! {
+    pub struct Memo in memos (id) {
+        /// UUIDv7.
+        pub id: MemoId,
+        pub poll_id: PollId,
+        pub kind: MemoKind,
+        /// Position among the memos of this kind, from 0.
+        pub place: i64,
+        /// The memo's content, as encrypted JSON.
+        pub content: String,
+        pub recorded_by: AccountId,
+        pub recorded_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, memo: &Memo) -> Result<()> {

@@ -1,9 +1,9 @@
 //! Nominations (自荐、推荐).
 
 use crate::base::prelude::*;
-use crate::base::schema::{nominations, polls};
 use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::voting::poll::polls;
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     pub enum NominationStatus { AwaitsConsent, InReview, Accepted, Rejected, Withdrawn }
@@ -19,31 +19,32 @@ column_enum! {
     pub enum FormQueue { Ordinary, Bulk }
 }
 
-#[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = nominations, treat_none_as_default_value = false)]
-pub struct Nomination {
-    /// UUIDv7.
-    pub id: NominationId,
-    pub poll_id: PollId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The nomination number. It has 8 characters, and the last one is a check character.
-    pub number: String,
-    /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
-    pub secret_digest: String,
-    /// The lookup key that identifies the nominee as a right holder on the roll.
-    pub holder: OwnerId,
-    /// The staff account that has the same phone number as the nominee, if there is one.
-    pub account_id: Option<AccountId>,
-    /// Who made the nomination.
-    pub origin: OriginKind,
-    pub standing: NominationStatus,
-    /// The nomination's content as encrypted JSON. `None` once it has been erased.
-    pub content: Option<String>,
-    /// When it arrived.
-    pub created_at: Timestamp,
-    /// Set until staff have checked who submitted the form. Until then, `holder` is empty.
-    pub form_queue: Option<FormQueue>,
+table! {
+    #[derive(Clone)]
+    pub struct Nomination in nominations (id) {
+        /// UUIDv7.
+        pub id: NominationId,
+        pub poll_id: PollId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The nomination number. It has 8 characters, and the last one is a check character.
+        pub number: String,
+        /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
+        pub secret_digest: String,
+        /// The lookup key that identifies the nominee as a right holder on the roll.
+        pub holder: OwnerId,
+        /// The staff account that has the same phone number as the nominee, if there is one.
+        pub account_id: Option<AccountId>,
+        /// Who made the nomination.
+        pub origin: OriginKind,
+        pub standing: NominationStatus,
+        /// The nomination's content as encrypted JSON. `None` once it has been erased.
+        pub content: Option<String>,
+        /// When it arrived.
+        pub created_at: Timestamp,
+        /// Set until staff have checked who submitted the form. Until then, `holder` is empty.
+        pub form_queue: Option<FormQueue>,
+    }
 }
 
 /// Inserts a nomination. Returns `StoreError::Duplicate` if its number is already taken.

@@ -5,59 +5,64 @@ use yepiao_assembly::notice::posting::Seen;
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::{notices, polls, postings};
 use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::voting::poll::polls;
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = notices, treat_none_as_default_value = false)]
-pub struct Notice {
-    /// UUIDv7.
-    pub id: NoticeId,
-    pub poll_id: PollId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub kind: NoticeKind,
-    /// The text as JSON; canonical JSON once the notice is frozen.
-    pub text: String,
-    /// JSON array of the places where it must be posted.
-    pub places: String,
-    /// SHA-256 of the frozen text, hexadecimal.
-    pub digest: Option<String>,
-    /// Digest of the notice that this one corrects.
-    pub corrects: Option<String>,
-    pub created_at: Timestamp,
-    pub created_by: AccountId,
-    pub frozen_at: Option<Timestamp>,
-    /// The account that froze it.
-    pub frozen_by: Option<AccountId>,
-    /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
-    pub relayed_by: Option<Enterer>,
-    /// Structured data about the notice's content, as JSON.
-    pub meaning: String,
+table! {
+    #[derive(Debug)]
+    pub struct Notice in notices (id) {
+        /// UUIDv7.
+        pub id: NoticeId,
+        pub poll_id: PollId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub kind: NoticeKind,
+        /// The text as JSON; canonical JSON once the notice is frozen.
+        pub text: String,
+        /// JSON array of the places where it must be posted.
+        pub places: String,
+        /// SHA-256 of the frozen text, hexadecimal.
+        pub digest: Option<String>,
+        /// Digest of the notice that this one corrects.
+        pub corrects: Option<String>,
+        pub created_at: Timestamp,
+        pub created_by: AccountId,
+        pub frozen_at: Option<Timestamp>,
+        /// The account that froze it.
+        pub frozen_by: Option<AccountId>,
+        /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
+        pub relayed_by: Option<Enterer>,
+        /// Structured data about the notice's content, as JSON.
+        pub meaning: String,
+    }
 }
 
-/// The result of checking whether a notice is posted at a location. Rows are never changed
-/// ([`crate::base::guards`]).
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = postings, treat_none_as_default_value = false)]
-pub struct Posting {
-    /// UUIDv7.
-    pub id: PostingId,
-    pub notice_id: NoticeId,
-    /// The location that was checked.
-    pub place: String,
-    /// Whether the notice was found at this location.
-    pub seen: Seen,
-    /// When the location was checked.
-    pub at: Timestamp,
-    pub recorded_at: Timestamp,
-    pub recorded_by: AccountId,
-    /// The photo's file id.
-    pub photo_id: FileId,
-    /// SHA-256 of the photo, hexadecimal.
-    pub photo_digest: String,
+table! {
+    /// The result of checking whether a notice is posted at a location. Rows are never changed
+    /// ([`crate::base::guards`]).
+    #[derive(Debug)]
+    pub struct Posting in postings (id) {
+        /// UUIDv7.
+        pub id: PostingId,
+        pub notice_id: NoticeId,
+        /// The location that was checked.
+        pub place: String,
+        /// Whether the notice was found at this location.
+        pub seen: Seen,
+        /// When the location was checked.
+        pub at: Timestamp,
+        pub recorded_at: Timestamp,
+        pub recorded_by: AccountId,
+        /// The photo's file id.
+        pub photo_id: FileId,
+        /// SHA-256 of the photo, hexadecimal.
+        pub photo_digest: String,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(notices, postings);
+diesel::allow_tables_to_appear_in_same_query!(notices, polls);
 
 pub fn add(conn: &mut Connection, notice: &Notice) -> Result<()> {
     diesel::insert_into(notices::table).values(notice).execute(conn)?;

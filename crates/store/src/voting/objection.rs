@@ -5,13 +5,27 @@ use std::collections::BTreeMap;
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{objection_findings as findings, objections, poll_counters};
 use crate::ids::{ObjectionId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::voting::poll::poll_counters;
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The answer to an objection.
     pub enum ObjectionDecision { Upheld, Partly, Rejected }
+}
+
+// Further columns of `objections`, because diesel allows only 16 in one definition.
+diesel::table! {
+    #[sql_name = "objections"]
+    findings (id) {
+        id -> Text,
+        poll_id -> Text,
+        number -> BigInt,
+        answered_at -> Nullable<BigInt>,
+        decision -> Nullable<Text>,
+        named_voters -> Text,
+        miscount -> Bool,
+    }
 }
 
 /// The decisions that uphold an objection. A list can use the index, unlike "not rejected".
@@ -35,38 +49,39 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = objections, treat_none_as_default_value = false)]
-pub struct Objection {
-    /// UUIDv7.
-    pub id: ObjectionId,
-    pub poll_id: PollId,
-    /// The objection's number, from 1, in order of arrival.
-    pub number: i64,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub about: ObjectionTopic,
-    /// The poll's state when the objection was received.
-    pub state: Phase,
-    /// When it arrived.
-    pub at: Timestamp,
-    /// The objector's masked name, such as `王**`.
-    pub masked_name: String,
-    /// Name, address and contact data as encrypted JSON.
-    pub person: String,
-    /// The encrypted text.
-    pub text: String,
-    /// When the objection was last answered or withdrawn. Until then, it blocks the poll.
-    pub answered_at: Option<Timestamp>,
-    pub decision: Option<ObjectionDecision>,
-    /// A summary that can be published.
-    pub summary: Option<String>,
-    pub answer: Option<String>,
-    /// The most people that the objection could affect. Set only for objections made after the
-    /// announcement.
-    pub disputed_people: Option<i64>,
-    /// The largest area that the objection could affect, in 0.01 m².
-    pub disputed_area: Option<i64>,
+table! {
+    #[derive(Debug)]
+    pub struct Objection in objections (id) {
+        /// UUIDv7.
+        pub id: ObjectionId,
+        pub poll_id: PollId,
+        /// The objection's number, from 1, in order of arrival.
+        pub number: i64,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub about: ObjectionTopic,
+        /// The poll's state when the objection was received.
+        pub state: Phase,
+        /// When it arrived.
+        pub at: Timestamp,
+        /// The objector's masked name, such as `王**`.
+        pub masked_name: String,
+        /// Name, address and contact data as encrypted JSON.
+        pub person: String,
+        /// The encrypted text.
+        pub text: String,
+        /// When the objection was last answered or withdrawn. Until then, it blocks the poll.
+        pub answered_at: Option<Timestamp>,
+        pub decision: Option<ObjectionDecision>,
+        /// A summary that can be published.
+        pub summary: Option<String>,
+        pub answer: Option<String>,
+        /// The most people that the objection could affect. Set only for objections made after the
+        /// announcement.
+        pub disputed_people: Option<i64>,
+        /// The largest area that the objection could affect, in 0.01 m².
+        pub disputed_area: Option<i64>,
+    }
 }
 
 /// What the answer to an objection establishes.

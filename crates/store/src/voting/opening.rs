@@ -3,25 +3,30 @@
 
 use crate::StoreError;
 use crate::base::prelude::*;
-use crate::base::schema::{announced_packages, openings};
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp};
+use crate::voting::published::announced_packages;
+use crate::{Connection, Result, Timestamp, table};
 
-/// The files that are fixed before voting starts, except for the credential lists.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = openings, treat_none_as_default_value = false)]
-pub struct Opening {
-    pub poll_id: PollId,
-    /// The text of `opening.json`.
-    pub opening: String,
-    /// The text of `election.json`.
-    pub election: String,
-    /// The text of `trustees.json`.
-    pub trustees: String,
-    /// The election's fingerprint φ.
-    pub phi: String,
-    pub prepared_by: AccountId,
-    pub prepared_at: Timestamp,
+table! {
+    /// The files that are fixed before voting starts, except for the credential lists.
+    #[derive(Debug)]
+    pub struct Opening in openings (poll_id) {
+        pub poll_id: PollId,
+        /// The text of `opening.json`.
+        pub opening: String,
+        /// The text of `election.json`.
+        pub election: String,
+        /// The text of `trustees.json`.
+        pub trustees: String,
+        /// The election's fingerprint φ.
+        pub phi: String,
+        pub prepared_by: AccountId,
+        pub prepared_at: Timestamp,
+    }
+    other columns {
+        people: String,
+        area: String,
+    }
 }
 
 /// The credential lists of an opening. They are read one at a time and only where needed, because

@@ -2,9 +2,8 @@
 
 use crate::base::guards;
 use crate::base::prelude::*;
-use crate::base::schema::{paper_counts, paper_tallies, papers};
 use crate::ids::{AccountId, PaperId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The status of a returned paper ballot.
@@ -39,36 +38,36 @@ impl PaperStatus {
     }
 }
 
-/// A paper ballot with its envelope.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = papers, treat_none_as_default_value = false)]
-pub struct Paper {
-    /// UUIDv7.
-    pub id: PaperId,
-    pub poll_id: PollId,
-    /// Keyed digest of the serial.
-    pub digest: String,
-    /// The serial, encrypted.
-    pub serial: String,
-    /// The voter's number; `None` until the paper ballot is issued.
-    pub number: Option<i64>,
-    pub issued_by: Option<AccountId>,
-    pub issued_at: Option<Timestamp>,
-    /// The account that handed it to the voter.
-    pub handed_by: Option<AccountId>,
-    pub handed_at: Option<Timestamp>,
-    /// The account that received the returned paper ballot.
-    pub returned_by: Option<AccountId>,
-    pub returned_at: Option<Timestamp>,
-    pub fate: Option<PaperStatus>,
-    /// Why the paper ballot is invalid.
-    pub because: Option<InvalidReason>,
-    /// Index of the paper ballot's leaf in the log.
-    pub log_idx: Option<i64>,
-    /// Digest of the serial, in the form in which it appears in the poll's record.
-    pub serial_digest: Option<String>,
-    /// Name of the teller who received the paper ballot.
-    pub attested_by: Option<String>,
+table! {
+    /// A paper ballot with its envelope.
+    pub struct Paper in papers (id) {
+        /// UUIDv7.
+        pub id: PaperId,
+        pub poll_id: PollId,
+        /// Keyed digest of the serial.
+        pub digest: String,
+        /// The serial, encrypted.
+        pub serial: String,
+        /// The voter's number; `None` until the paper ballot is issued.
+        pub number: Option<i64>,
+        pub issued_by: Option<AccountId>,
+        pub issued_at: Option<Timestamp>,
+        /// The account that handed it to the voter.
+        pub handed_by: Option<AccountId>,
+        pub handed_at: Option<Timestamp>,
+        /// The account that received the returned paper ballot.
+        pub returned_by: Option<AccountId>,
+        pub returned_at: Option<Timestamp>,
+        pub fate: Option<PaperStatus>,
+        /// Why the paper ballot is invalid.
+        pub because: Option<InvalidReason>,
+        /// Index of the paper ballot's leaf in the log.
+        pub log_idx: Option<i64>,
+        /// Digest of the serial, in the form in which it appears in the poll's record.
+        pub serial_digest: Option<String>,
+        /// Name of the teller who received the paper ballot.
+        pub attested_by: Option<String>,
+    }
 }
 
 /// The columns that are updated when a paper ballot is returned.
@@ -88,37 +87,29 @@ pub struct PaperReturn {
     pub attested_by: Option<String>,
 }
 
-/// The progress of counting a poll's paper ballots.
-#[derive(
-    Debug,
-    Clone,
-    serde::Serialize,
-    serde::Deserialize,
-    Queryable,
-    Selectable,
-    Insertable,
-    AsChangeset,
-)]
-#[diesel(table_name = paper_counts, treat_none_as_default_value = false, treat_none_as_null = true)]
-pub struct Count {
-    pub poll_id: PollId,
-    /// The current round, from 1.
-    pub round: i64,
-    /// JSON array of JSON pointers to the totals on which the tellers disagreed in the previous
-    /// round.
-    pub differences: String,
-    /// Whether two tellers have entered the same totals.
-    pub agreed: bool,
-    /// SHA-256 of the scanned tally sheet.
-    pub scan: Option<String>,
-    /// The account that uploaded the scan.
-    pub scan_by: Option<AccountId>,
-    /// The text of the tally sheet, `paper.json`.
-    pub sheet: Option<String>,
-    /// When the sheet was sealed and logged.
-    pub sealed_at: Option<Timestamp>,
-    /// The restarts of the count after two tellers had already agreed, as a JSON array.
-    pub begun_anew: String,
+table! {
+    /// The progress of counting a poll's paper ballots.
+    #[derive(Debug, Clone, serde::Serialize, serde::Deserialize, AsChangeset)]
+    pub struct Count in paper_counts (poll_id) {
+        pub poll_id: PollId,
+        /// The current round, from 1.
+        pub round: i64,
+        /// JSON array of JSON pointers to the totals on which the tellers disagreed in the previous
+        /// round.
+        pub differences: String,
+        /// Whether two tellers have entered the same totals.
+        pub agreed: bool,
+        /// SHA-256 of the scanned tally sheet.
+        pub scan: Option<String>,
+        /// The account that uploaded the scan.
+        pub scan_by: Option<AccountId>,
+        /// The text of the tally sheet, `paper.json`.
+        pub sheet: Option<String>,
+        /// When the sheet was sealed and logged.
+        pub sealed_at: Option<Timestamp>,
+        /// The restarts of the count after two tellers had already agreed, as a JSON array.
+        pub begun_anew: String,
+    }
 }
 
 column_enum! {
@@ -127,18 +118,18 @@ column_enum! {
     pub enum CountMethod { Independent, ReadAloud }
 }
 
-/// The totals of one teller.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = paper_tallies, treat_none_as_default_value = false)]
-pub struct Tally {
-    pub poll_id: PollId,
-    pub round: i64,
-    pub account_id: AccountId,
-    pub name: String,
-    pub entered_at: Timestamp,
-    /// The totals as a JSON array, which is empty once the round has been superseded.
-    pub content: String,
-    pub method: CountMethod,
+table! {
+    /// The totals of one teller.
+    pub struct Tally in paper_tallies (poll_id, round, account_id) {
+        pub poll_id: PollId,
+        pub round: i64,
+        pub account_id: AccountId,
+        pub name: String,
+        pub entered_at: Timestamp,
+        /// The totals as a JSON array, which is empty once the round has been superseded.
+        pub content: String,
+        pub method: CountMethod,
+    }
 }
 
 /// Inserts a paper that is not issued yet.

@@ -3,48 +3,63 @@
 use yepiao_assembly::course::Phase;
 
 use crate::StoreError;
-use crate::accounts::community;
+use crate::accounts::community::{self, communities};
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
-use crate::base::schema::{communities, polls};
 use crate::base::search::{Pattern, matches_pattern};
 use crate::ids::{CommunityId, PollId, RollId};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = polls, treat_none_as_default_value = false)]
-pub struct Poll {
-    /// The poll's id, which consists of 22 Base58 characters.
-    pub id: PollId,
-    pub community_id: CommunityId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The title, as printed on the ballot.
-    pub title: String,
-    /// Description; may be empty.
-    pub text: String,
-    /// JSON array of the questions, without candidates.
-    pub items: String,
-    /// Structured data about the purpose of the poll and its questions, as JSON.
-    pub meaning: String,
-    /// JSON array of the published candidates.
-    pub candidates: Option<String>,
-    /// The exact text of `rules.toml`.
-    pub rules: String,
-    /// Canonical JSON of the poll's state machine.
-    pub course: String,
-    /// The poll's state. It is copied from `course`, so that queries can filter by it.
-    pub state: Phase,
-    /// When the poll first became public.
-    pub public_since: Option<Timestamp>,
-    /// The published version of the roll.
-    pub roll_version_id: Option<RollId>,
-    /// SHA-256 of the published masked roll, hexadecimal.
-    pub masked_digest: Option<String>,
-    /// The number that the next step will get.
-    pub next_step: i64,
-    pub created_at: Timestamp,
+table! {
+    #[derive(Debug, AsChangeset)]
+    pub struct Poll in polls (id) {
+        /// The poll's id, which consists of 22 Base58 characters.
+        pub id: PollId,
+        #[diesel(skip_update)]
+        pub community_id: CommunityId,
+        /// Row version, incremented on every update.
+        #[diesel(skip_update)]
+        pub version: i64,
+        /// The title, as printed on the ballot.
+        pub title: String,
+        /// Description; may be empty.
+        pub text: String,
+        /// JSON array of the questions, without candidates.
+        pub items: String,
+        /// Structured data about the purpose of the poll and its questions, as JSON.
+        pub meaning: String,
+        /// JSON array of the published candidates.
+        pub candidates: Option<String>,
+        /// The exact text of `rules.toml`.
+        pub rules: String,
+        /// Canonical JSON of the poll's state machine.
+        pub course: String,
+        /// The poll's state. It is copied from `course`, so that queries can filter by it.
+        pub state: Phase,
+        /// When the poll first became public.
+        pub public_since: Option<Timestamp>,
+        /// The published version of the roll.
+        pub roll_version_id: Option<RollId>,
+        /// SHA-256 of the published masked roll, hexadecimal.
+        pub masked_digest: Option<String>,
+        /// The number that the next step will get.
+        pub next_step: i64,
+        #[diesel(skip_update)]
+        pub created_at: Timestamp,
+    }
 }
+
+// A second definition of `polls`, because diesel allows only 16 columns in each.
+diesel::table! {
+    #[sql_name = "polls"]
+    poll_counters (id) {
+        id -> Text,
+        state -> Text,
+        next_objection -> BigInt,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(polls, communities);
 
 pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
     diesel::insert_into(polls::table).values(poll).execute(conn)?;
@@ -168,20 +183,6 @@ pub fn public_page(
 /// Updates a poll, unless it was changed since `poll.version`. Returns whether it was updated.
 pub fn update(conn: &mut Connection, poll: &Poll) -> Result<bool> {
     let row = polls::table.find(&poll.id).filter(polls::version.eq(poll.version));
-    let change = (
-        polls::title.eq(&poll.title),
-        polls::text.eq(&poll.text),
-        polls::items.eq(&poll.items),
-        polls::meaning.eq(&poll.meaning),
-        polls::candidates.eq(&poll.candidates),
-        polls::rules.eq(&poll.rules),
-        polls::course.eq(&poll.course),
-        polls::state.eq(&poll.state),
-        polls::public_since.eq(poll.public_since),
-        polls::roll_version_id.eq(&poll.roll_version_id),
-        polls::masked_digest.eq(&poll.masked_digest),
-        polls::next_step.eq(poll.next_step),
-        polls::version.eq(plus_one(polls::version)),
-    );
+    let change = (poll, polls::version.eq(plus_one(polls::version)));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }

@@ -1,19 +1,19 @@
 //! A poll's scope and attachments.
 
 use crate::base::prelude::*;
-use crate::base::schema::poll_agendas;
 use crate::ids::PollId;
-use crate::{Connection, Result, load_where_in};
+use crate::{Connection, Result, load_where_in, table};
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_agendas, treat_none_as_default_value = false)]
-pub struct PollAgenda {
-    pub poll_id: PollId,
-    /// JSON array of the buildings and stairwells that vote. It is empty if the whole community
-    /// votes.
-    pub extent: String,
-    /// JSON array of the attachments of the whole poll.
-    pub annexes: String,
+table! {
+    #[derive(Debug)]
+    pub struct PollAgenda in poll_agendas (poll_id) {
+        pub poll_id: PollId,
+        /// JSON array of the buildings and stairwells that vote. It is empty if the whole community
+        /// votes.
+        pub extent: String,
+        /// JSON array of the attachments of the whole poll.
+        pub annexes: String,
+    }
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollAgenda>> {

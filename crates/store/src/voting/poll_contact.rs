@@ -1,27 +1,23 @@
 //! The contact details that a poll shows to owners.
 
 use crate::base::prelude::*;
-use crate::base::schema::poll_contacts;
 use crate::ids::PollId;
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
-/// A poll's contact details. All fields are public.
-#[derive(Debug, Queryable, Selectable, Insertable, AsChangeset)]
-#[diesel(
-    table_name = poll_contacts,
-    treat_none_as_default_value = false,
-    treat_none_as_null = true
-)]
-pub struct PollContact {
-    pub poll_id: PollId,
-    pub name: String,
-    pub phone: String,
-    /// The office's address.
-    pub place: String,
-    /// Opening hours.
-    pub hours: Option<String>,
-    /// JSON array of the locations of the ballot boxes.
-    pub boxes: String,
+table! {
+    /// A poll's contact details. All fields are public.
+    #[derive(Debug, AsChangeset)]
+    pub struct PollContact in poll_contacts (poll_id) {
+        pub poll_id: PollId,
+        pub name: String,
+        pub phone: String,
+        /// The office's address.
+        pub place: String,
+        /// Opening hours.
+        pub hours: Option<String>,
+        /// JSON array of the locations of the ballot boxes.
+        pub boxes: String,
+    }
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollContact>> {

@@ -1,9 +1,8 @@
 //! The signing keys of polls.
 
 use crate::base::prelude::*;
-use crate::base::schema::poll_keys;
 use crate::ids::PollId;
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// The kind of document that a key signs.
@@ -21,16 +20,17 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_keys, treat_none_as_default_value = false)]
-pub struct PollKey {
-    /// UUIDv7.
-    pub id: String,
-    pub poll_id: PollId,
-    /// The kind of document that it signs.
-    pub purpose: Purpose,
-    /// The seed from which the signing key is derived, or the trustee's key file. It is encrypted.
-    pub seed: String,
+table! {
+    pub struct PollKey in poll_keys (id) {
+        /// UUIDv7.
+        pub id: String,
+        pub poll_id: PollId,
+        /// The kind of document that it signs.
+        pub purpose: Purpose,
+        /// The seed from which the signing key is derived, or the trustee's key file. It is
+        /// encrypted.
+        pub seed: String,
+    }
 }
 
 pub fn add(conn: &mut Connection, key: &PollKey) -> Result<()> {

@@ -4,9 +4,8 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::poll_origins;
 use crate::ids::{NamedListId, PollId};
-use crate::{Connection, Result, column_enum, load_where_in};
+use crate::{Connection, Result, column_enum, load_where_in, table};
 
 column_enum! {
     /// Why a poll follows an earlier one.
@@ -20,18 +19,22 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Clone, Default, Queryable, Selectable)]
-#[diesel(table_name = poll_origins)]
-pub struct Origin {
-    pub convener: Convener,
-    /// The poll whose settings were copied.
-    pub previous_poll_id: Option<PollId>,
-    /// The role that published the poll, if it did so on behalf of the convener (代录).
-    pub relayed_by: Option<Enterer>,
-    /// The petition that the poll answers.
-    pub petition_id: Option<NamedListId>,
-    follows: Option<PollId>,
-    purpose: Option<Purpose>,
+table! {
+    #[derive(Debug, Clone, Default)]
+    pub struct Origin in poll_origins (poll_id) {
+        pub convener: Convener,
+        /// The poll whose settings were copied.
+        pub previous_poll_id: Option<PollId>,
+        /// The role that published the poll, if it did so on behalf of the convener (代录).
+        pub relayed_by: Option<Enterer>,
+        /// The petition that the poll answers.
+        pub petition_id: Option<NamedListId>,
+        follows: Option<PollId>,
+        purpose: Option<Purpose>,
+    }
+    other columns {
+        poll_id: PollId,
+    }
 }
 
 impl Origin {
@@ -77,15 +80,7 @@ pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Origin> {
 /// Sets or replaces the origin. The caller must have locked or just created the poll.
 pub fn set(conn: &mut Connection, poll: &PollId, origin: &Origin) -> Result<()> {
     diesel::delete(poll_origins::table.find(poll)).execute(conn)?;
-    let row = (
-        poll_origins::poll_id.eq(poll),
-        poll_origins::convener.eq(&origin.convener),
-        poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
-        poll_origins::relayed_by.eq(origin.relayed_by),
-        poll_origins::petition_id.eq(&origin.petition_id),
-        poll_origins::follows.eq(&origin.follows),
-        poll_origins::purpose.eq(origin.purpose),
-    );
+    let row = (poll_origins::poll_id.eq(poll), origin);
     diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
     Ok(())
 }

@@ -1,23 +1,35 @@
 //! Tellers and canvassers of polls.
 
+use crate::accounts::account::accounts;
 use crate::accounts::membership::Role;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, poll_offices, poll_staff, polls};
 use crate::ids::{AccountId, CommunityId, PollId};
-use crate::{Connection, Result, Timestamp};
+use crate::voting::poll::polls;
+use crate::{Connection, Result, Timestamp, table};
 
-/// The appointment of an account to a role in a poll.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_staff, treat_none_as_default_value = false)]
-pub struct Appointment {
-    pub poll_id: PollId,
-    pub account_id: AccountId,
-    pub role: Role,
-    /// The account that made the appointment.
-    pub named_by: AccountId,
-    pub named_at: Timestamp,
+table! {
+    /// The appointment of an account to a role in a poll.
+    #[derive(Debug)]
+    pub struct Appointment in poll_staff (poll_id, account_id, role) {
+        pub poll_id: PollId,
+        pub account_id: AccountId,
+        pub role: Role,
+        /// The account that made the appointment.
+        pub named_by: AccountId,
+        pub named_at: Timestamp,
+    }
 }
+
+diesel::table! {
+    poll_offices (poll_id, role) {
+        poll_id -> Text,
+        role -> Text,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(poll_staff, accounts);
+diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 
 /// Inserts an appointment. The poll must be locked. Returns `StoreError::Duplicate` if the account
 /// has this role already.

@@ -3,9 +3,8 @@
 use yepiao_assembly::course::{Action, Phase};
 
 use crate::base::prelude::*;
-use crate::base::schema::poll_steps;
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// A step either runs an [`Action`] of the state machine, or grants an exception for a notice
@@ -48,26 +47,27 @@ impl From<&Action> for StepAction {
     }
 }
 
-/// A recorded step (state transition) of a poll.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_steps, treat_none_as_default_value = false)]
-pub struct Step {
-    pub poll_id: PollId,
-    /// Number of the step in its poll, from 0.
-    pub seq: i64,
-    pub at: Timestamp,
-    /// The account that performed the step; `None` if a timer did. Not public.
-    pub account_id: Option<AccountId>,
-    /// The name of the action.
-    pub action: StepAction,
-    /// The poll's state after the step.
-    pub state: Phase,
-    /// The poll's round number after the step.
-    pub round: i64,
-    /// The reason for going back to an earlier state, or for cancelling the poll.
-    pub reason: Option<String>,
-    /// The reason for not waiting until a legal period ended.
-    pub override_reason: Option<String>,
+table! {
+    /// A recorded step (state transition) of a poll.
+    #[derive(Debug, Clone)]
+    pub struct Step in poll_steps (poll_id, seq) {
+        pub poll_id: PollId,
+        /// Number of the step in its poll, from 0.
+        pub seq: i64,
+        pub at: Timestamp,
+        /// The account that performed the step; `None` if a timer did. Not public.
+        pub account_id: Option<AccountId>,
+        /// The name of the action.
+        pub action: StepAction,
+        /// The poll's state after the step.
+        pub state: Phase,
+        /// The poll's round number after the step.
+        pub round: i64,
+        /// The reason for going back to an earlier state, or for cancelling the poll.
+        pub reason: Option<String>,
+        /// The reason for not waiting until a legal period ended.
+        pub override_reason: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, step: &Step) -> Result<()> {

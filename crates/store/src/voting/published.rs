@@ -2,31 +2,32 @@
 //! is public permanently.
 
 use crate::base::prelude::*;
-use crate::base::schema::{announced_packages, published_rolls};
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// The masked roll of a poll.
-#[derive(Debug, Insertable)]
-#[diesel(table_name = published_rolls, treat_none_as_default_value = false)]
-pub struct PublishedRoll {
-    pub poll_id: PollId,
-    /// The masked roll, as canonical JSON.
-    pub masked: String,
-    pub published_at: Timestamp,
-    /// When the roll stops being public; `None` if it stays public until the poll leaves its
-    /// current state.
-    pub shown_until: Option<Timestamp>,
+table! {
+    /// The masked roll of a poll.
+    #[derive(Debug)]
+    pub struct PublishedRoll in published_rolls (poll_id) {
+        pub poll_id: PollId,
+        /// The masked roll, as canonical JSON.
+        pub masked: String,
+        pub published_at: Timestamp,
+        /// When the roll stops being public; `None` if it stays public until the poll leaves its
+        /// current state.
+        pub shown_until: Option<Timestamp>,
+    }
 }
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = announced_packages, treat_none_as_default_value = false)]
-pub struct AnnouncedPackage {
-    pub poll_id: PollId,
-    /// SHA-256 of the package, hexadecimal.
-    pub digest: String,
-    /// The announced package, as canonical JSON.
-    pub package: String,
+table! {
+    #[derive(Debug)]
+    pub struct AnnouncedPackage in announced_packages (poll_id) {
+        pub poll_id: PollId,
+        /// SHA-256 of the package, hexadecimal.
+        pub digest: String,
+        /// The announced package, as canonical JSON.
+        pub package: String,
+    }
 }
 
 /// Publishes a roll. Replaces an earlier one.

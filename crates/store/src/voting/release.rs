@@ -2,7 +2,6 @@
 //! was checked.
 
 use crate::base::prelude::*;
-use crate::base::schema::releases;
 use crate::ids::SlipId;
 use crate::{BATCH_SIZE, Connection, Result, Timestamp};
 
@@ -14,6 +13,14 @@ pub struct CredentialSecret<'r> {
     pub id: String,
     pub slip_id: &'r SlipId,
     pub expires_at: Timestamp,
+}
+
+diesel::table! {
+    releases (id) {
+        id -> Text,
+        slip_id -> Text,
+        expires_at -> BigInt,
+    }
 }
 
 /// Inserts a one-time secret and deletes expired ones.

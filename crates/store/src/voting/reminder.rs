@@ -2,19 +2,28 @@
 //! must lock the poll before writing.
 
 use crate::base::prelude::*;
-use crate::base::schema::{stair_reminders, voter_reminders};
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A reminder that was sent to the voters of one stairwell (单元).
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = stair_reminders, treat_none_as_default_value = false)]
-pub struct StairReminder {
-    pub poll_id: PollId,
-    pub building: String,
-    pub stair: String,
-    /// When the messages are sent.
-    pub sent_at: Timestamp,
+table! {
+    /// A reminder that was sent to the voters of one stairwell (单元).
+    pub struct StairReminder in stair_reminders (poll_id, building, stair, sent_at) {
+        pub poll_id: PollId,
+        pub building: String,
+        pub stair: String,
+        /// When the messages are sent.
+        pub sent_at: Timestamp,
+    }
+}
+
+diesel::table! {
+    voter_reminders (poll_id, number) {
+        poll_id -> Text,
+        number -> BigInt,
+        due_at -> BigInt,
+        done -> Bool,
+        asked_online -> Bool,
+    }
 }
 
 pub fn add_stair_reminder(conn: &mut Connection, row: &StairReminder) -> Result<()> {

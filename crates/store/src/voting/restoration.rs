@@ -2,42 +2,43 @@
 
 use diesel::dsl::max;
 
+use crate::accounts::audit::audit_entries;
 use crate::base::prelude::*;
-use crate::base::schema::{audit_entries, logs, poll_timers, restorations, restored_logs};
 use crate::base::{clock, identity};
 use crate::ids::PollId;
-use crate::voting::log;
-use crate::voting::timer::TimerAction;
-use crate::{Connection, Result, TimeDelta, Timestamp};
+use crate::voting::log::{self, logs};
+use crate::voting::timer::{TimerAction, poll_timers};
+use crate::{Connection, Result, TimeDelta, Timestamp, table};
 
-/// A log that was restored from a backup.
-#[derive(Queryable, Selectable, Insertable, Clone, Debug)]
-#[diesel(table_name = restored_logs, treat_none_as_default_value = false)]
-pub struct RestoredLog {
-    pub restoration_id: String,
-    pub poll_id: PollId,
-    /// Number of log entries in the backup; 0 if voting began after the backup was made.
-    pub kept: i64,
-    /// Time of the last entry in the backup.
-    pub kept_until: Option<Timestamp>,
-    /// When the log stopped waiting for its latest checkpoint, because the checkpoint was submitted
-    /// or the wait was given up.
-    pub confirmed_at: Option<Timestamp>,
-    /// Number of log entries that were signed before the restore. It is set only if the backup
-    /// lacks some of them.
-    pub lost_size: Option<i64>,
-    /// Root hash of the signed log before entries were lost, hexadecimal.
-    pub lost_root: Option<String>,
-    /// Index of the log entry that records the loss of entries. `None` until that entry has been
-    /// appended.
-    pub lost_idx: Option<i64>,
-    /// Number of signed entries that a checkpoint or receipt proves. It is 0 unless that number is
-    /// greater than `kept`.
-    pub signed_size: i64,
-    /// Size of the largest checkpoint that was submitted as proof.
-    pub shown_size: i64,
-    /// Root hash of the largest submitted checkpoint, hexadecimal.
-    pub shown_root: Option<String>,
+table! {
+    /// A log that was restored from a backup.
+    #[derive(Clone, Debug)]
+    pub struct RestoredLog in restored_logs (restoration_id, poll_id) {
+        pub restoration_id: String,
+        pub poll_id: PollId,
+        /// Number of log entries in the backup; 0 if voting began after the backup was made.
+        pub kept: i64,
+        /// Time of the last entry in the backup.
+        pub kept_until: Option<Timestamp>,
+        /// When the log stopped waiting for its latest checkpoint, because the checkpoint was
+        /// submitted or the wait was given up.
+        pub confirmed_at: Option<Timestamp>,
+        /// Number of log entries that were signed before the restore. It is set only if the backup
+        /// lacks some of them.
+        pub lost_size: Option<i64>,
+        /// Root hash of the signed log before entries were lost, hexadecimal.
+        pub lost_root: Option<String>,
+        /// Index of the log entry that records the loss of entries. `None` until that entry has
+        /// been appended.
+        pub lost_idx: Option<i64>,
+        /// Number of signed entries that a checkpoint or receipt proves. It is 0 unless that number
+        /// is greater than `kept`.
+        pub signed_size: i64,
+        /// Size of the largest checkpoint that was submitted as proof.
+        pub shown_size: i64,
+        /// Root hash of the largest submitted checkpoint, hexadecimal.
+        pub shown_root: Option<String>,
+    }
 }
 
 /// A record that the database was restored from a backup or other copy.
@@ -48,6 +49,16 @@ pub struct Restoration {
     /// When the restoration was finished, that is, when no restored log was waiting for its
     /// checkpoint any more.
     pub cleared_at: Option<Timestamp>,
+}
+
+diesel::table! {
+    restorations (id) {
+        id -> Text,
+        at -> BigInt,
+        source_digest -> Text,
+        cleared_at -> Nullable<BigInt>,
+        kept_until -> Nullable<BigInt>,
+    }
 }
 
 /// Marks the database as restored. Some logs may have had more entries than the backup contains.

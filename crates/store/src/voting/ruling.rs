@@ -1,23 +1,22 @@
 //! Rulings on a poll's result, and proposals for them.
 
 use crate::base::prelude::*;
-use crate::base::schema::rulings;
 use crate::ids::PollId;
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     pub enum RulingState { Proposed, Confirmed, Revoked, Withdrawn }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = rulings, treat_none_as_default_value = false)]
-pub struct RulingRow {
-    pub poll_id: PollId,
-    /// The ruling's number within its poll, from 1.
-    pub number: i64,
-    pub state: RulingState,
-    /// The ruling as JSON.
-    pub content: String,
+table! {
+    pub struct RulingRow in rulings (poll_id, number) {
+        pub poll_id: PollId,
+        /// The ruling's number within its poll, from 1.
+        pub number: i64,
+        pub state: RulingState,
+        /// The ruling as JSON.
+        pub content: String,
+    }
 }
 
 /// Stores a ruling, replacing its earlier version. The poll must be locked.

@@ -1,9 +1,10 @@
 //! Slips (投票通知单) of polls.
 
 use crate::base::prelude::*;
-use crate::base::schema::{slip_printers, slips};
 use crate::ids::{AccountId, MessageId, PollId, SlipId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in};
+use crate::{
+    BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in, table,
+};
 
 column_enum! {
     /// Why a slip is replaced or voided.
@@ -19,32 +20,32 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slips, treat_none_as_default_value = false)]
-pub struct Slip {
-    /// UUIDv7.
-    pub id: SlipId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    /// Keyed digest of the serial.
-    pub digest: String,
-    /// The serial, encrypted.
-    pub serial: String,
-    /// The account that issued it.
-    pub issued_by: AccountId,
-    pub issued_at: Timestamp,
-    /// The account that voided it.
-    pub void_by: Option<AccountId>,
-    /// When it was voided.
-    pub void_at: Option<Timestamp>,
-    /// Why the slip was voided.
-    pub because: Option<VoidReason>,
-    /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip was
-    /// sent by SMS.
-    pub sent: Option<String>,
-    /// Id of the SMS that contains the serial.
-    pub message: Option<MessageId>,
+table! {
+    pub struct Slip in slips (id) {
+        /// UUIDv7.
+        pub id: SlipId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        /// Keyed digest of the serial.
+        pub digest: String,
+        /// The serial, encrypted.
+        pub serial: String,
+        /// The account that issued it.
+        pub issued_by: AccountId,
+        pub issued_at: Timestamp,
+        /// The account that voided it.
+        pub void_by: Option<AccountId>,
+        /// When it was voided.
+        pub void_at: Option<Timestamp>,
+        /// Why the slip was voided.
+        pub because: Option<VoidReason>,
+        /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip
+        /// was sent by SMS.
+        pub sent: Option<String>,
+        /// Id of the SMS that contains the serial.
+        pub message: Option<MessageId>,
+    }
 }
 
 /// A valid slip as it is loaded for lists. The encrypted serial is left out.
@@ -59,6 +60,13 @@ pub struct ValidSlip {
     pub sent: Option<String>,
     /// Id of the SMS that contains the serial.
     pub message: Option<MessageId>,
+}
+
+diesel::table! {
+    slip_printers (poll_id, account_id) {
+        poll_id -> Text,
+        account_id -> Text,
+    }
 }
 
 pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {

@@ -2,9 +2,12 @@
 //! ([`crate::base::guards`]).
 
 use crate::base::prelude::*;
-use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::voting::paper::papers;
+use crate::voting::slip::slips;
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in, table};
+
+diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 
 /// An SQL condition that is true if `slip` has an unretracted delivery. It is a macro so that it
 /// works in `concat!`.
@@ -46,39 +49,39 @@ column_enum! {
     }
 }
 
-/// A record that a slip was delivered.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slip_deliveries, treat_none_as_default_value = false)]
-pub struct Delivery {
-    /// UUIDv7.
-    pub id: DeliveryId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    pub slip_id: SlipId,
-    /// How the slip was delivered.
-    pub how: DeliveryMethod,
-    /// The account that delivered it.
-    pub handed_by: AccountId,
-    /// When it was handed out.
-    pub handed_at: Timestamp,
-    /// The account that recorded it.
-    pub recorded_by: AccountId,
-    pub recorded_at: Timestamp,
+table! {
+    /// A record that a slip was delivered.
+    pub struct Delivery in slip_deliveries (id) {
+        /// UUIDv7.
+        pub id: DeliveryId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        pub slip_id: SlipId,
+        /// How the slip was delivered.
+        pub how: DeliveryMethod,
+        /// The account that delivered it.
+        pub handed_by: AccountId,
+        /// When it was handed out.
+        pub handed_at: Timestamp,
+        /// The account that recorded it.
+        pub recorded_by: AccountId,
+        pub recorded_at: Timestamp,
+    }
 }
 
-/// A row that marks a delivery record as wrong.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slip_deliveries_taken_back, treat_none_as_default_value = false)]
-pub struct Retraction {
-    /// Id of the delivery record that is retracted.
-    pub delivery_id: DeliveryId,
-    pub poll_id: PollId,
-    /// Why the delivery record is wrong.
-    pub because: CorrectionReason,
-    /// The account that recorded it.
-    pub recorded_by: AccountId,
-    pub recorded_at: Timestamp,
+table! {
+    /// A row that marks a delivery record as wrong.
+    pub struct Retraction in slip_deliveries_taken_back (delivery_id) {
+        /// Id of the delivery record that is retracted.
+        pub delivery_id: DeliveryId,
+        pub poll_id: PollId,
+        /// Why the delivery record is wrong.
+        pub because: CorrectionReason,
+        /// The account that recorded it.
+        pub recorded_by: AccountId,
+        pub recorded_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, delivery: &Delivery) -> Result<()> {

@@ -3,12 +3,21 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{polls, slip_origins};
 use crate::ids::PollId;
+use crate::voting::poll::polls;
 use crate::{Connection, Result};
 
 /// Stored instead of an origin for slips that were issued before origins were recorded.
 pub const NOT_RECORDED: &str = "";
+
+diesel::table! {
+    slip_origins (poll_id, origin) {
+        poll_id -> Text,
+        origin -> Text,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(slip_origins, polls);
 
 /// Returns `StoreError::Duplicate` if the poll already has this origin.
 pub fn add(conn: &mut Connection, poll: &PollId, origin: &str) -> Result<()> {

@@ -1,9 +1,8 @@
 //! The three people who run a poll.
 
 use crate::base::prelude::*;
-use crate::base::schema::team_members;
 use crate::ids::{AccountId, InvitationId, PollId};
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// Whom a team member represents.
@@ -14,19 +13,20 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = team_members, treat_none_as_default_value = false)]
-pub struct TeamMember {
-    pub poll_id: PollId,
-    /// The member's number. The chair has number 1.
-    pub place: i64,
-    pub name: String,
-    pub side: Side,
-    /// `None` until the invitation is accepted.
-    pub account_id: Option<AccountId>,
-    pub invitation_id: Option<InvitationId>,
-    /// Whether this person is the poll's trustee with the same number.
-    pub is_trustee: bool,
+table! {
+    #[derive(Debug, Clone)]
+    pub struct TeamMember in team_members (poll_id, place) {
+        pub poll_id: PollId,
+        /// The member's number. The chair has number 1.
+        pub place: i64,
+        pub name: String,
+        pub side: Side,
+        /// `None` until the invitation is accepted.
+        pub account_id: Option<AccountId>,
+        pub invitation_id: Option<InvitationId>,
+        /// Whether this person is the poll's trustee with the same number.
+        pub is_trustee: bool,
+    }
 }
 
 /// Stores a member, replacing whoever had that place. The poll must be locked.

@@ -1,27 +1,28 @@
 //! Random draws that break ties.
 
 use crate::base::prelude::*;
-use crate::base::schema::tie_lots;
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A random draw that breaks a tie. The announcement never changes; the seed is added once.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = tie_lots, treat_none_as_default_value = false)]
-pub struct TieDraw {
-    pub poll_id: PollId,
-    /// The announcement of the draw, as canonical JSON.
-    pub announcement: String,
-    /// The earliest time at which the seed can be known.
-    pub seed_from: Timestamp,
-    pub announced_at: Timestamp,
-    /// Index of the log entry that contains the announcement's digest.
-    pub announced_index: i64,
-    pub seed: Option<String>,
-    /// When the seed was entered.
-    pub seeded_at: Option<Timestamp>,
-    /// Index of the log entry that contains one digest of the announcement together with the seed.
-    pub seeded_index: Option<i64>,
+table! {
+    /// A random draw that breaks a tie. The announcement never changes; the seed is added once.
+    #[derive(Debug)]
+    pub struct TieDraw in tie_lots (poll_id) {
+        pub poll_id: PollId,
+        /// The announcement of the draw, as canonical JSON.
+        pub announcement: String,
+        /// The earliest time at which the seed can be known.
+        pub seed_from: Timestamp,
+        pub announced_at: Timestamp,
+        /// Index of the log entry that contains the announcement's digest.
+        pub announced_index: i64,
+        pub seed: Option<String>,
+        /// When the seed was entered.
+        pub seeded_at: Option<Timestamp>,
+        /// Index of the log entry that contains one digest of the announcement together with the
+        /// seed.
+        pub seeded_index: Option<i64>,
+    }
 }
 
 /// Inserts a draw. Returns `StoreError::Duplicate` if the poll already has one.

@@ -3,30 +3,34 @@
 use std::ops::RangeInclusive;
 
 use crate::base::prelude::*;
-use crate::base::schema::time_stamps;
 use crate::ids::{CommunityId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kind of text that is stamped.
     pub enum StampedKind { Board, ListEnd, Opening, Certificate }
 }
 
-/// A digest that waits for its stamp.
-#[derive(Insertable)]
-#[diesel(table_name = time_stamps, treat_none_as_default_value = false)]
-pub struct StampRequest {
-    /// SHA-256 of the text, hexadecimal.
-    pub digest: String,
-    pub community_id: CommunityId,
-    pub kind: StampedKind,
-    /// The poll of an opening or a certificate.
-    pub poll_id: Option<PollId>,
-    /// The size of a board's checkpoint.
-    pub board_size: Option<i64>,
-    pub requested_at: Timestamp,
-    /// When to send the next request to the timestamp authority.
-    pub due_at: Option<Timestamp>,
+table! {
+    /// A digest that waits for its stamp.
+    pub struct StampRequest in time_stamps (digest) {
+        /// SHA-256 of the text, hexadecimal.
+        pub digest: String,
+        pub community_id: CommunityId,
+        pub kind: StampedKind,
+        /// The poll of an opening or a certificate.
+        pub poll_id: Option<PollId>,
+        /// The size of a board's checkpoint.
+        pub board_size: Option<i64>,
+        pub requested_at: Timestamp,
+        /// When to send the next request to the timestamp authority.
+        pub due_at: Option<Timestamp>,
+    }
+    other columns {
+        tried_at: Option<Timestamp>,
+        failure: Option<String>,
+        reply: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, request: &StampRequest) -> Result<()> {

@@ -1,29 +1,30 @@
 //! Timers that move polls to their next state.
 
+use self::poll_timers::dsl;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
-use crate::base::schema::poll_timers::{self, dsl};
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a timer does to its poll.
     pub enum TimerAction { Open, Close, Final }
 }
 
-/// A scheduled action on a poll.
-#[derive(Debug, Clone, PartialEq, Eq, Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_timers, treat_none_as_default_value = false)]
-pub struct Timer {
-    pub poll_id: PollId,
-    pub action: TimerAction,
-    /// The earliest time at which the action may run.
-    pub due_at: Timestamp,
-    /// The time of the next attempt.
-    pub try_at: Timestamp,
-    /// Error code of the last refusal.
-    pub refused: Option<String>,
-    pub done_at: Option<Timestamp>,
+table! {
+    /// A scheduled action on a poll.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct Timer in poll_timers (poll_id, action) {
+        pub poll_id: PollId,
+        pub action: TimerAction,
+        /// The earliest time at which the action may run.
+        pub due_at: Timestamp,
+        /// The time of the next attempt.
+        pub try_at: Timestamp,
+        /// Error code of the last refusal.
+        pub refused: Option<String>,
+        pub done_at: Option<Timestamp>,
+    }
 }
 
 pub fn set(conn: &mut Connection, poll: &PollId, action: TimerAction, at: Timestamp) -> Result<()> {

@@ -1,55 +1,59 @@
 //! Trustees of polls, their access links, and the messages of the key ceremony.
 
 use crate::base::prelude::*;
-use crate::base::schema::{trustee_boards, trustee_messages, trustee_seats};
 use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-/// The state of a poll's key ceremony.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = trustee_boards, treat_none_as_default_value = false)]
-pub struct KeyCeremony {
-    pub poll_id: PollId,
-    /// How many holders of the joint key are needed to decrypt. `None` if there is no joint key.
-    pub threshold: Option<i64>,
-    /// Number of submitted messages. Transactions update this column to lock the ceremony's row.
-    pub messages: i64,
-    /// The account that appointed the trustees.
-    pub named_by: AccountId,
-    /// When the trustees were appointed.
-    pub named_at: Timestamp,
-    /// `trustees.json`; set once all messages are submitted.
-    pub list: Option<String>,
+table! {
+    /// The state of a poll's key ceremony.
+    #[derive(Debug)]
+    pub struct KeyCeremony in trustee_boards (poll_id) {
+        pub poll_id: PollId,
+        /// How many holders of the joint key are needed to decrypt. `None` if there is no joint
+        /// key.
+        pub threshold: Option<i64>,
+        /// Number of submitted messages. Transactions update this column to lock the ceremony's
+        /// row.
+        pub messages: i64,
+        /// The account that appointed the trustees.
+        pub named_by: AccountId,
+        /// When the trustees were appointed.
+        pub named_at: Timestamp,
+        /// `trustees.json`; set once all messages are submitted.
+        pub list: Option<String>,
+    }
 }
 
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = trustee_seats, treat_none_as_default_value = false)]
-pub struct TrusteeRow {
-    pub poll_id: PollId,
-    /// The trustee's number, from 1.
-    pub place: i64,
-    /// The trustee's name, which is public.
-    pub name: String,
-    /// The trustee's number among the holders of the joint key, from 1. `None` if the trustee has
-    /// an individual key.
-    pub member: Option<i64>,
-    /// SHA-256 of the secret in the trustee's access link, hexadecimal.
-    pub link_digest: String,
+table! {
+    #[derive(Debug, Clone)]
+    pub struct TrusteeRow in trustee_seats (poll_id, place) {
+        pub poll_id: PollId,
+        /// The trustee's number, from 1.
+        pub place: i64,
+        /// The trustee's name, which is public.
+        pub name: String,
+        /// The trustee's number among the holders of the joint key, from 1. `None` if the trustee
+        /// has an individual key.
+        pub member: Option<i64>,
+        /// SHA-256 of the secret in the trustee's access link, hexadecimal.
+        pub link_digest: String,
+    }
 }
 
-/// A message from a trustee's program.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = trustee_messages, treat_none_as_default_value = false)]
-pub struct Message {
-    pub poll_id: PollId,
-    /// The trustee's number.
-    pub place: i64,
-    /// The step of the key ceremony, starting at 1.
-    pub step: i64,
-    /// The message as submitted.
-    pub message: String,
-    /// When the message was submitted.
-    pub at: Timestamp,
+table! {
+    /// A message from a trustee's program.
+    #[derive(Debug, Clone)]
+    pub struct Message in trustee_messages (poll_id, place, step) {
+        pub poll_id: PollId,
+        /// The trustee's number.
+        pub place: i64,
+        /// The step of the key ceremony, starting at 1.
+        pub step: i64,
+        /// The message as submitted.
+        pub message: String,
+        /// When the message was submitted.
+        pub at: Timestamp,
+    }
 }
 
 /// Appoints the trustees of a poll that has none.

@@ -7,13 +7,13 @@ use diesel::expression::SqlLiteral;
 use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
-use crate::base::schema::{
-    poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips,
-};
 use crate::ids::PollId;
 use crate::voting::home::HAS_VOTED_SQL;
-use crate::voting::slip_delivery;
-use crate::voting::voter::{Voter, VoterSummary};
+use crate::voting::slip::slips;
+use crate::voting::slip_delivery::{
+    self, slip_deliveries, slip_deliveries_taken_back as retractions,
+};
+use crate::voting::voter::{Voter, VoterSummary, poll_voters};
 use crate::{BATCH_SIZE, Connection, Result};
 
 /// `|| ''` keeps SQLite from going through all failed messages for each voter.

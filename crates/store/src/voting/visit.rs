@@ -1,10 +1,9 @@
 //! Home visits, their photos, and the rule for which deliveries need a photo.
 
 use crate::base::prelude::*;
-use crate::base::schema::{door_photos, door_visits, photo_rules};
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::voting::slip_delivery::DeliveryMethod;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in, table};
 
 column_enum! {
     /// The outcome of a visit.
@@ -60,36 +59,52 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = door_visits, treat_none_as_default_value = false)]
-pub struct Visit {
-    /// A random id that is generated on the visitor's phone.
-    pub id: VisitId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    /// Position among the visits to this voter, in the order in which the service received them.
-    pub place: i64,
-    /// The result of the visit.
-    pub outcome: Outcome,
-    /// The slip that was handed over.
-    pub slip_id: Option<SlipId>,
-    /// Id of the delivery record that this visit created; `None` if the slip already had one.
-    pub delivery_id: Option<DeliveryId>,
-    /// The person who received the slip. The value is encrypted.
-    pub recipient: Option<String>,
-    /// Whether the visit has a photo.
-    pub has_photo: bool,
-    /// When the owner expects the next visit.
-    pub come_back_at: Option<Timestamp>,
-    /// The visitor's account.
-    pub visited_by: AccountId,
-    /// When it took place.
-    pub visited_at: Timestamp,
-    /// When the service received the record of the visit.
-    pub recorded_at: Timestamp,
-    /// When the record of the visit was withdrawn because it was wrong.
-    pub withdrawn_at: Option<Timestamp>,
+table! {
+    pub struct Visit in door_visits (id) {
+        /// A random id that is generated on the visitor's phone.
+        pub id: VisitId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        /// Position among the visits to this voter, in the order in which the service received
+        /// them.
+        pub place: i64,
+        /// The result of the visit.
+        pub outcome: Outcome,
+        /// The slip that was handed over.
+        pub slip_id: Option<SlipId>,
+        /// Id of the delivery record that this visit created; `None` if the slip already had one.
+        pub delivery_id: Option<DeliveryId>,
+        /// The person who received the slip. The value is encrypted.
+        pub recipient: Option<String>,
+        /// Whether the visit has a photo.
+        pub has_photo: bool,
+        /// When the owner expects the next visit.
+        pub come_back_at: Option<Timestamp>,
+        /// The visitor's account.
+        pub visited_by: AccountId,
+        /// When it took place.
+        pub visited_at: Timestamp,
+        /// When the service received the record of the visit.
+        pub recorded_at: Timestamp,
+        /// When the record of the visit was withdrawn because it was wrong.
+        pub withdrawn_at: Option<Timestamp>,
+    }
+}
+
+diesel::table! {
+    door_photos (id) {
+        id -> Text,
+        poll_id -> Text,
+        sealed -> Text,
+    }
+}
+
+diesel::table! {
+    photo_rules (poll_id) {
+        poll_id -> Text,
+        demand -> Text,
+    }
 }
 
 pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<()> {

@@ -8,64 +8,65 @@ use yepiao_election::roll::UnitAddress;
 
 use crate::StoreError;
 use crate::base::prelude::*;
-use crate::base::schema::{poll_voters, slips, voter_lists};
 use crate::ids::{AccountId, Entity, PollId, RollId, VoterId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in};
+use crate::voting::slip::slips;
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in, table};
 
-/// The frozen voter list of a poll.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = voter_lists, treat_none_as_default_value = false)]
-pub struct VoterList {
-    pub poll_id: PollId,
-    pub roll_version_id: RollId,
-    pub made_by: Maker,
-    /// The reason that staff gave for letting the service, instead of a credential authority,
-    /// generate the credentials. It is empty if they gave none, because the table allows `NULL`
-    /// only for an authority.
-    pub because: Option<String>,
-    /// The account that froze the voter list.
-    pub frozen_by: AccountId,
-    pub frozen_at: Timestamp,
-    /// Number of voters.
-    pub people: i64,
-    /// Total area of the voters, in 0.01 m².
-    pub area: i64,
-    /// Whether all of its voters are written. Until then the list is hidden.
-    pub complete: bool,
-    /// The number of voters whose phone number was set or changed by staff shortly before the list
-    /// was frozen.
-    pub changed_phones: i64,
+table! {
+    /// The frozen voter list of a poll.
+    #[derive(Debug)]
+    pub struct VoterList in voter_lists (poll_id) {
+        pub poll_id: PollId,
+        pub roll_version_id: RollId,
+        pub made_by: Maker,
+        /// The reason that staff gave for letting the service, instead of a credential authority,
+        /// generate the credentials. It is empty if they gave none, because the table allows `NULL`
+        /// only for an authority.
+        pub because: Option<String>,
+        /// The account that froze the voter list.
+        pub frozen_by: AccountId,
+        pub frozen_at: Timestamp,
+        /// Number of voters.
+        pub people: i64,
+        /// Total area of the voters, in 0.01 m².
+        pub area: i64,
+        /// Whether all of its voters are written. Until then the list is hidden.
+        pub complete: bool,
+        /// The number of voters whose phone number was set or changed by staff shortly before the
+        /// list was frozen.
+        pub changed_phones: i64,
+    }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_voters, treat_none_as_default_value = false)]
-pub struct Voter {
-    /// UUIDv7.
-    pub id: VoterId,
-    pub poll_id: PollId,
-    /// The voter's number on the masked roll.
-    pub number: i64,
-    /// Area in 0.01 m².
-    pub area: i64,
-    /// The building to which the slip is delivered.
-    pub building: String,
-    /// The stairwell to which the slip is delivered.
-    pub stair: String,
-    /// The room to which the slip is delivered.
-    pub room: String,
-    /// The masked name, such as `王**`.
-    pub masked_name: String,
-    /// JSON array of the lookup keys that identify the voter's right holders.
-    pub holders: String,
-    /// The public credential.
-    pub point: Option<String>,
-    /// The encrypted private credential.
-    pub credential: Option<String>,
-    /// The encrypted phone number, as it was when the voter list was frozen.
-    pub phone: Option<String>,
-    /// JSON array of the addresses of the voter's other units. It lists only units whose area is
-    /// counted.
-    pub other_units: String,
+table! {
+    pub struct Voter in poll_voters (id) {
+        /// UUIDv7.
+        pub id: VoterId,
+        pub poll_id: PollId,
+        /// The voter's number on the masked roll.
+        pub number: i64,
+        /// Area in 0.01 m².
+        pub area: i64,
+        /// The building to which the slip is delivered.
+        pub building: String,
+        /// The stairwell to which the slip is delivered.
+        pub stair: String,
+        /// The room to which the slip is delivered.
+        pub room: String,
+        /// The masked name, such as `王**`.
+        pub masked_name: String,
+        /// JSON array of the lookup keys that identify the voter's right holders.
+        pub holders: String,
+        /// The public credential.
+        pub point: Option<String>,
+        /// The encrypted private credential.
+        pub credential: Option<String>,
+        /// The encrypted phone number, as it was when the voter list was frozen.
+        pub phone: Option<String>,
+        /// JSON array of the addresses of the voter's other units. It lists only units whose area
+        /// is counted.
+        pub other_units: String,
+    }
 }
 
 /// A voter without the encrypted columns, for lists and counts of the whole poll.

@@ -5,11 +5,11 @@ use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{poll_voters, polls, voter_requests};
 use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
+use crate::voting::poll::polls;
 use crate::voting::slip_delivery::is_delivered_sql;
-use crate::voting::voter::VoterSummary;
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::voting::voter::{VoterSummary, poll_voters};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a voter asks for.
@@ -21,28 +21,30 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = voter_requests, treat_none_as_default_value = false)]
-pub struct VoterRequest {
-    /// UUIDv7.
-    pub id: VoterRequestId,
-    pub poll_id: PollId,
-    pub number: i64,
-    pub wants: RequestKind,
-    /// Whether the voter used their slip to make the request.
-    pub with_slip: bool,
-    /// Unused, because closing a request on a vote would reveal who voted. It is written as false,
-    /// since the column is `NOT NULL` without a default.
-    pub ends_with_vote: bool,
-    /// When the voter first made the request.
-    pub asked_at: Timestamp,
-    /// When it was fulfilled or marked as done.
-    pub ended_at: Option<Timestamp>,
-    /// Callback numbers left by absent owners, as encrypted JSON.
-    pub callbacks: Option<String>,
-    /// Whether the request came only from owners who are away.
-    pub is_remote: bool,
+table! {
+    pub struct VoterRequest in voter_requests (id) {
+        /// UUIDv7.
+        pub id: VoterRequestId,
+        pub poll_id: PollId,
+        pub number: i64,
+        pub wants: RequestKind,
+        /// Whether the voter used their slip to make the request.
+        pub with_slip: bool,
+        /// Unused, because closing a request on a vote would reveal who voted. It is written as
+        /// false, since the column is `NOT NULL` without a default.
+        pub ends_with_vote: bool,
+        /// When the voter first made the request.
+        pub asked_at: Timestamp,
+        /// When it was fulfilled or marked as done.
+        pub ended_at: Option<Timestamp>,
+        /// Callback numbers left by absent owners, as encrypted JSON.
+        pub callbacks: Option<String>,
+        /// Whether the request came only from owners who are away.
+        pub is_remote: bool,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(voter_requests, poll_voters);
 
 /// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of
 /// this kind.
