@@ -80,13 +80,25 @@ use insert_many;
 macro_rules! load_where_in {
     ($conn:expr, $rows:expr, $column:expr, $values:expr) => {
         match $values {
-            [] => Vec::new(),
-            [value] => $rows.filter($column.eq(value)).load($conn)?,
-            values => $rows.filter($column.eq_any(values)).load($conn)?,
+            [] => Ok(Vec::new()),
+            [value] => $rows.filter($column.eq(value)).load($conn),
+            values => $rows.filter($column.eq_any(values)).load($conn),
         }
     };
 }
 use load_where_in;
+
+/// Runs a query for each batch of keys, and collects the rows.
+fn load_in_batches<'k, Key, Row>(
+    keys: &'k [Key],
+    mut load: impl FnMut(&'k [Key]) -> Result<Vec<Row>>,
+) -> Result<Vec<Row>> {
+    let mut rows = Vec::new();
+    for batch in keys.chunks(BATCH_SIZE) {
+        rows.extend(load(batch)?);
+    }
+    Ok(rows)
+}
 
 /// The type of [`column_plus`].
 type Sum<C> = <AssumeNotNull<C> as Add<i64>>::Output;

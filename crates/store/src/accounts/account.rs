@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::base::prelude::*;
 use crate::ids::AccountId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one, table};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, load_in_batches, plus_one, table};
 
 table! {
     /// Somebody who can sign in.
@@ -29,12 +29,11 @@ table! {
 
 /// Inserts an account. Returns `StoreError::Duplicate` if the login is already taken.
 pub fn add(conn: &mut Connection, account: &Account) -> Result<()> {
-    diesel::insert_into(accounts::table).values(account).execute(conn)?;
-    Ok(())
+    diesel::insert_into(accounts::table).values(account).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &AccountId) -> Result<Option<Account>> {
-    Ok(accounts::table.find(id).select(Account::as_select()).first(conn).optional()?)
+    accounts::table.find(id).first_optional(conn)
 }
 
 /// The accounts of operators, oldest first.
@@ -42,29 +41,21 @@ pub fn operators(conn: &mut Connection) -> Result<Vec<Account>> {
     let rows = accounts::table
         .filter(accounts::operator.eq(true))
         .order((accounts::created_at, accounts::id));
-    Ok(rows.select(Account::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Finds an account by its lower-case login.
 pub fn by_login(conn: &mut Connection, login: &str) -> Result<Option<Account>> {
-    Ok(accounts::table
-        .filter(accounts::login.eq(login))
-        .select(Account::as_select())
-        .first(conn)
-        .optional()?)
+    accounts::table.filter(accounts::login.eq(login)).first_optional(conn)
 }
 
 pub fn names(conn: &mut Connection, ids: &[&AccountId]) -> Result<Vec<(AccountId, String)>> {
-    let mut names = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
-        names.extend(
-            accounts::table
-                .filter(accounts::id.eq_any(ids))
-                .select((accounts::id, accounts::name))
-                .load(conn)?,
-        );
-    }
-    Ok(names)
+    load_in_batches(ids, |ids| {
+        accounts::table
+            .filter(accounts::id.eq_any(ids))
+            .select((accounts::id, accounts::name))
+            .load(conn)
+    })
 }
 
 /// The logins of these accounts, by id.
@@ -81,11 +72,11 @@ pub fn logins(conn: &mut Connection, ids: &[&AccountId]) -> Result<HashMap<Accou
 
 /// Counts the accounts that have no phone, apart from erased ones.
 pub fn count_without_phone(conn: &mut Connection) -> Result<i64> {
-    Ok(accounts::table
+    accounts::table
         .filter(accounts::phone.is_null())
         .filter(accounts::password.ne(""))
         .count()
-        .get_result(conn)?)
+        .get_result(conn)
 }
 
 /// Locks an account, so that its password cannot change until the transaction ends. Returns the
@@ -94,14 +85,13 @@ pub fn lock(conn: &mut Connection, id: &AccountId) -> Result<Option<String>> {
     // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
     // engines.
     let row = diesel::update(accounts::table.find(id)).set(accounts::version.eq(accounts::version));
-    Ok(row.returning(accounts::password).get_result(conn).optional()?)
+    row.returning(accounts::password).get_optional(conn)
 }
 
 pub fn set_password_hash(conn: &mut Connection, id: &AccountId, password: &str) -> Result<()> {
     let change =
         (accounts::password.eq(password), accounts::version.eq(plus_one(accounts::version)));
-    diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(accounts::table.find(id)).set(change).run(conn)
 }
 
 /// Sets name and encrypted phone number, unless the row was changed since `version`. Returns
@@ -125,8 +115,7 @@ pub fn set_profile(
 /// Gives the account the operator role.
 pub fn make_operator(conn: &mut Connection, id: &AccountId) -> Result<()> {
     let change = (accounts::operator.eq(true), accounts::version.eq(plus_one(accounts::version)));
-    diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(accounts::table.find(id)).set(change).run(conn)
 }
 
 /// Erases login, name, phone number and password. The row stays, because the service's audit log
@@ -142,6 +131,5 @@ pub fn erase(conn: &mut Connection, id: &AccountId) -> Result<()> {
         accounts::password.eq(""),
         accounts::phone.eq(None::<String>),
     );
-    diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(accounts::table.find(id)).set(change).run(conn)
 }

@@ -31,8 +31,7 @@ pub fn increment_count(
     let failures = diesel::update(row)
         .set((dsl::failures.eq(plus_one(dsl::failures)), dsl::last_at.eq(now)))
         .returning(dsl::failures)
-        .get_result(conn)
-        .optional()?;
+        .get_optional(conn)?;
     if failures.is_some() {
         return Ok(failures);
     }
@@ -47,26 +46,24 @@ pub fn increment_count(
         last_at: now,
         locked_until: Timestamp::EPOCH,
     };
-    diesel::insert_into(dsl::sign_in_attempts).values(first).execute(conn)?;
+    diesel::insert_into(dsl::sign_in_attempts).values(first).run(conn)?;
     Ok(Some(1))
 }
 
 /// Returns the time until which the login is locked, or `None` if there were no sign-in attempts.
 pub fn locked_until(conn: &mut Connection, login_digest: &str) -> Result<Option<Timestamp>> {
-    Ok(dsl::sign_in_attempts.find(login_digest).select(dsl::locked_until).first(conn).optional()?)
+    dsl::sign_in_attempts.find(login_digest).select(dsl::locked_until).first_optional(conn)
 }
 
 pub fn lock(conn: &mut Connection, login_digest: &str, until: Timestamp) -> Result<()> {
     diesel::update(dsl::sign_in_attempts.find(login_digest))
         .set(dsl::locked_until.eq(until))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Resets this login's counter. Also deletes the counters that have had no attempts since `cutoff`.
 pub fn reset_count(conn: &mut Connection, login_digest: &str, cutoff: Timestamp) -> Result<()> {
     let old = dsl::last_at.lt(cutoff).and(dsl::locked_until.lt(cutoff));
     diesel::delete(dsl::sign_in_attempts.filter(dsl::login_digest.eq(login_digest).or(old)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }

@@ -31,8 +31,7 @@ table! {
 
 pub fn create_chain(conn: &mut Connection, chain: &str) -> Result<()> {
     let row = (chains::id.eq(chain), chains::next_seq.eq(0), chains::head.eq(""));
-    diesel::insert_into(chains::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(chains::table).values(row).run(conn)
 }
 
 /// Reserves the next number and returns it with the digest of the previous entry. Locks the chain
@@ -41,17 +40,14 @@ pub fn reserve_next_number(conn: &mut Connection, chain: &str) -> Result<Option<
     let update = diesel::update(chains::table.find(chain))
         .set(chains::next_seq.eq(plus_one(chains::next_seq)))
         .returning((chains::next_seq, chains::head));
-    let row: Option<(i64, String)> = update.get_result(conn).optional()?;
+    let row: Option<(i64, String)> = update.get_optional(conn)?;
     Ok(row.map(|(next, head)| (next.saturating_sub(1), head)))
 }
 
 /// Inserts an entry whose number was reserved by [`reserve_next_number`].
 pub fn add(conn: &mut Connection, entry: &Entry) -> Result<()> {
-    diesel::insert_into(audit_entries::table).values(entry).execute(conn)?;
-    diesel::update(chains::table.find(&entry.chain))
-        .set(chains::head.eq(&entry.digest))
-        .execute(conn)?;
-    Ok(())
+    diesel::insert_into(audit_entries::table).values(entry).run(conn)?;
+    diesel::update(chains::table.find(&entry.chain)).set(chains::head.eq(&entry.digest)).run(conn)
 }
 
 /// Up to `limit` entries of a chain, in order, starting at number `from`.
@@ -59,7 +55,7 @@ pub fn page(conn: &mut Connection, chain: &str, from: i64, limit: i64) -> Result
     let rows = audit_entries::table
         .filter(audit_entries::chain.eq(chain))
         .filter(audit_entries::seq.ge(from));
-    Ok(rows.order(audit_entries::seq).limit(limit).select(Entry::as_select()).load(conn)?)
+    rows.order(audit_entries::seq).limit(limit).load(conn)
 }
 
 /// The entries of a community's chain with this action on this object.
@@ -72,7 +68,7 @@ pub fn list_actions_on(
     let rows = audit_entries::table
         .filter(audit_entries::chain.eq(community))
         .filter(audit_entries::action.eq(action));
-    Ok(rows.filter(audit_entries::object.eq(object)).select(Entry::as_select()).load(conn)?)
+    rows.filter(audit_entries::object.eq(object)).load(conn)
 }
 
 table! {
@@ -90,29 +86,26 @@ table! {
 }
 
 pub fn chains(conn: &mut Connection) -> Result<Vec<Chain>> {
-    Ok(chains::table.order(chains::id).select(Chain::as_select()).load(conn)?)
+    chains::table.order(chains::id).load(conn)
 }
 
 /// Returns each audit log's id, next entry number and last digest. Works with any schema version.
 pub fn list_heads(conn: &mut Connection) -> Result<Vec<(String, i64, String)>> {
-    Ok(chains::table
-        .order(chains::id)
-        .select((chains::id, chains::next_seq, chains::head))
-        .load(conn)?)
+    chains::table.order(chains::id).select((chains::id, chains::next_seq, chains::head)).load(conn)
 }
 
 pub fn count_entries(conn: &mut Connection, chain: &str) -> Result<i64> {
-    Ok(chains::table.find(chain).select(chains::next_seq).first(conn)?)
+    chains::table.find(chain).select(chains::next_seq).first(conn)
 }
 
 pub fn count_chains(conn: &mut Connection) -> Result<i64> {
-    Ok(chains::table.count().get_result(conn)?)
+    chains::table.count().get_result(conn)
 }
 
 /// Returns the audit logs whose length has changed since they were last verified.
 pub fn list_unchecked_chains(conn: &mut Connection) -> Result<Vec<Chain>> {
     let rows = chains::table.filter(chains::checked_count.ne(chains::next_seq));
-    Ok(rows.order(chains::id).select(Chain::as_select()).load(conn)?)
+    rows.order(chains::id).load(conn)
 }
 
 /// Records for each chain how many entries were checked, and the digest of the last. It opens its
@@ -126,7 +119,7 @@ pub fn save_checked(conn: &mut Connection, checked: &[(String, i64, String)]) ->
                 let row = chains::table.find(id).filter(chains::checked_count.lt(count));
                 diesel::update(row)
                     .set((chains::checked_count.eq(count), chains::checked_head.eq(head)))
-                    .execute(conn)?;
+                    .run(conn)?;
             }
             Ok(())
         })?;
@@ -139,16 +132,16 @@ pub fn accounts(conn: &mut Connection, chain: &str) -> Result<Vec<AccountId>> {
     let rows = audit_entries::table
         .filter(audit_entries::chain.eq(chain))
         .filter(audit_entries::account_id.is_not_null());
-    Ok(rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)?)
+    rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)
 }
 
 /// Returns the chains that contain entries by this account.
 pub fn chains_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec<String>> {
-    Ok(audit_entries::table
+    audit_entries::table
         .filter(audit_entries::account_id.eq(account))
         .select(audit_entries::chain)
         .distinct()
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Whether a chain has an entry by this account in this period, apart from `ignored_action`.
@@ -165,7 +158,7 @@ pub fn has_acted(
         .filter(audit_entries::at.ge(*period.start()))
         .filter(audit_entries::at.le(*period.end()))
         .filter(audit_entries::action.ne(ignored_action));
-    Ok(rows.select(audit_entries::seq).first::<i64>(conn).optional()?.is_some())
+    Ok(rows.select(audit_entries::seq).first_optional::<i64>(conn)?.is_some())
 }
 
 /// Whether an account took one of these actions in this period.
@@ -182,7 +175,7 @@ pub fn has_taken(
         .filter(audit_entries::at.ge(*period.start()))
         .filter(audit_entries::at.le(*period.end()))
         .filter(audit_entries::action.eq_any(actions));
-    Ok(rows.select(audit_entries::seq).first::<i64>(conn).optional()?.is_some())
+    Ok(rows.select(audit_entries::seq).first_optional::<i64>(conn)?.is_some())
 }
 
 /// Returns the accounts that have taken one of these actions on an object since `from`.
@@ -199,5 +192,5 @@ pub fn list_actors(
         .filter(audit_entries::at.ge(from))
         .filter(audit_entries::object.eq(object))
         .filter(audit_entries::account_id.is_not_null());
-    Ok(rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)?)
+    rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)
 }

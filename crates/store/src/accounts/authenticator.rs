@@ -15,24 +15,20 @@ diesel::table! {
 pub fn add(conn: &mut Connection, account: &AccountId, sealed: &str) -> Result<()> {
     diesel::insert_into(authenticators::table)
         .values((dsl::id.eq(account), dsl::sealed.eq(sealed)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn find(conn: &mut Connection, account: &AccountId) -> Result<Option<String>> {
-    Ok(authenticators::table.find(account).select(dsl::sealed).first(conn).optional()?)
+    authenticators::table.find(account).select(dsl::sealed).first_optional(conn)
 }
 
 /// The IDs of the accounts that have an authenticator.
 pub fn list_account_ids(conn: &mut Connection) -> Result<Vec<AccountId>> {
-    Ok(authenticators::table.order(dsl::id).select(dsl::id).load(conn)?)
+    authenticators::table.order(dsl::id).select(dsl::id).load(conn)
 }
 
 pub fn update(conn: &mut Connection, account: &AccountId, sealed: &str) -> Result<()> {
-    diesel::update(authenticators::table.find(account))
-        .set(dsl::sealed.eq(sealed))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(authenticators::table.find(account)).set(dsl::sealed.eq(sealed)).run(conn)
 }
 
 /// Returns whether the account had an authenticator.

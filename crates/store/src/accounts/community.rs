@@ -55,12 +55,11 @@ pub struct Filter {
 diesel::allow_tables_to_appear_in_same_query!(memberships, communities);
 
 pub fn add(conn: &mut Connection, community: &Community) -> Result<()> {
-    diesel::insert_into(communities::table).values(community).execute(conn)?;
-    Ok(())
+    diesel::insert_into(communities::table).values(community).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
-    Ok(communities::table.find(id).select(Community::as_select()).first(conn).optional()?)
+    communities::table.find(id).first_optional(conn)
 }
 
 /// Like [`by_id`], for an id that another row refers to.
@@ -69,16 +68,15 @@ pub fn get(conn: &mut Connection, id: &CommunityId) -> Result<Community> {
 }
 
 pub fn rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
-    let rows =
-        communities::table.filter(communities::rehearsal_of.eq(id)).select(Community::as_select());
-    Ok(rows.first(conn).optional()?)
+    let rows = communities::table.filter(communities::rehearsal_of.eq(id));
+    rows.first_optional(conn)
 }
 
 pub fn expired_rehearsals(conn: &mut Connection, now: Timestamp) -> Result<Vec<Community>> {
     let rows = communities::table
         .filter(communities::rehearsal_of.is_not_null())
         .filter(communities::wipe_at.le(now));
-    Ok(rows.order(communities::wipe_at).limit(10).select(Community::as_select()).load(conn)?)
+    rows.order(communities::wipe_at).limit(10).load(conn)
 }
 
 /// Locks the community until the transaction ends, so that only one transaction at a time assigns
@@ -97,7 +95,7 @@ pub fn page(
     after: &str,
     limit: i64,
 ) -> Result<Vec<Community>> {
-    let mut rows = communities::table.select(Community::as_select()).into_boxed::<MultiBackend>();
+    let mut rows = communities::table.into_boxed::<MultiBackend>();
     if let Some((account, offices)) = &filter.seen_by {
         let with_role = memberships::table
             .filter(memberships::account_id.eq(account))
@@ -123,7 +121,7 @@ pub fn page(
         rows = rows.filter(communities::rehearsal_of.is_null());
     }
 
-    Ok(rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)?)
+    rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)
 }
 
 /// Whether a community belongs to one of these offices.
@@ -145,8 +143,7 @@ pub fn set_office(
         communities::office_id.eq(office),
         communities::version.eq(plus_one(communities::version)),
     );
-    diesel::update(communities::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(communities::table.find(id)).set(change).run(conn)
 }
 
 /// Updates a community, unless it was changed since `community.version`. Returns whether it was

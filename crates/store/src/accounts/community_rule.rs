@@ -13,17 +13,12 @@ diesel::table! {
 
 /// The saved changes as JSON; `None` if the community never saved any.
 pub fn find(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
-    Ok(community_rules::table
-        .find(community)
-        .select(community_rules::changes)
-        .first(conn)
-        .optional()?)
+    community_rules::table.find(community).select(community_rules::changes).first_optional(conn)
 }
 
 /// Sets or replaces the changes. The caller must have locked the community.
 pub fn set(conn: &mut Connection, community: &CommunityId, changes: &str) -> Result<()> {
-    diesel::delete(community_rules::table.find(community)).execute(conn)?;
+    diesel::delete(community_rules::table.find(community)).run(conn)?;
     let row = (community_rules::community_id.eq(community), community_rules::changes.eq(changes));
-    diesel::insert_into(community_rules::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(community_rules::table).values(row).run(conn)
 }

@@ -36,8 +36,7 @@ pub fn add(
         company_staff::account_id.eq(account),
         company_staff::granted_at.eq(now),
     );
-    diesel::insert_into(company_staff::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(company_staff::table).values(row).run(conn)
 }
 
 pub fn contains(
@@ -51,7 +50,7 @@ pub fn contains(
 /// Returns the ids of the communities in which the account represents the property company.
 pub fn list_communities(conn: &mut Connection, account: &AccountId) -> Result<Vec<CommunityId>> {
     let rows = company_staff::table.filter(company_staff::account_id.eq(account));
-    Ok(rows.order(company_staff::community_id).select(company_staff::community_id).load(conn)?)
+    rows.order(company_staff::community_id).select(company_staff::community_id).load(conn)
 }
 
 /// A page of a community's company accounts, ordered by id.
@@ -68,7 +67,7 @@ pub fn page(
         .order(company_staff::account_id)
         .limit(limit)
         .select((accounts::id, accounts::login, accounts::name));
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// Removes the account from the company's staff. Returns whether it was a member.

@@ -49,8 +49,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, event: &Event) -> Result<()> {
-    diesel::insert_into(account_events::table).values(event).execute(conn)?;
-    Ok(())
+    diesel::insert_into(account_events::table).values(event).run(conn)
 }
 
 /// Lists an account's events, oldest first.
@@ -58,7 +57,7 @@ pub fn list(conn: &mut Connection, account: &AccountId) -> Result<Vec<Event>> {
     let rows = account_events::table
         .filter(account_events::account_id.eq(account))
         .order((account_events::at, account_events::id));
-    Ok(rows.select(Event::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Lists the events that apply only in this community, oldest first.
@@ -66,11 +65,10 @@ pub fn list_in_community(conn: &mut Connection, community: &CommunityId) -> Resu
     let rows = account_events::table
         .filter(account_events::community_id.eq(community))
         .order((account_events::at, account_events::id));
-    Ok(rows.select(Event::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub(super) fn delete_all(conn: &mut Connection, account: &AccountId) -> Result<()> {
     let rows = account_events::table.filter(account_events::account_id.eq(account));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }

@@ -57,20 +57,18 @@ pub fn reserve_position(conn: &mut Connection, community: &CommunityId) -> Resul
     let reserved = diesel::update(feeds::table.find(community))
         .set(feeds::last_position.eq(plus_one(feeds::last_position)))
         .returning(feeds::last_position)
-        .get_result(conn)
-        .optional()?;
+        .get_optional(conn)?;
     if let Some(position) = reserved {
         return Ok(position);
     }
 
     let row = (feeds::community_id.eq(community), feeds::last_position.eq(1));
-    diesel::insert_into(feeds::table).values(row).execute(conn)?;
+    diesel::insert_into(feeds::table).values(row).run(conn)?;
     Ok(1)
 }
 
 pub fn add(conn: &mut Connection, event: &Event) -> Result<()> {
-    diesel::insert_into(feed_events::table).values(event).execute(conn)?;
-    Ok(())
+    diesel::insert_into(feed_events::table).values(event).run(conn)
 }
 
 /// Tells the clients of every community about a restore.
@@ -98,7 +96,7 @@ pub(crate) fn add_restores(conn: &mut Connection, restoration: &str, now: Timest
 /// Returns 0 if the feed is empty.
 pub fn last_position(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let row = feeds::table.find(community).select(feeds::last_position);
-    Ok(row.first::<i64>(conn).optional()?.unwrap_or(0))
+    Ok(row.first_optional::<i64>(conn)?.unwrap_or(0))
 }
 
 pub fn find_position(
@@ -107,7 +105,7 @@ pub fn find_position(
     id: &EventId,
 ) -> Result<Option<i64>> {
     let row = feed_events::table.find(id).filter(feed_events::community_id.eq(community));
-    Ok(row.select(feed_events::position).first(conn).optional()?)
+    row.select(feed_events::position).first_optional(conn)
 }
 
 /// Returns the position of the latest `feed.restored` event.
@@ -116,7 +114,7 @@ pub fn find_last_restore(conn: &mut Connection, community: &CommunityId) -> Resu
         .filter(feed_events::community_id.eq(community))
         .filter(feed_events::kind.eq(EventType::FeedRestored))
         .order(feed_events::position.desc());
-    Ok(rows.select(feed_events::position).first(conn).optional()?)
+    rows.select(feed_events::position).first_optional(conn)
 }
 
 /// Returns up to `limit` events after the position `after`, oldest first.
@@ -130,5 +128,5 @@ pub fn page(
         .filter(feed_events::community_id.eq(community))
         .filter(feed_events::position.gt(after))
         .order(feed_events::position);
-    Ok(rows.limit(limit).select(Event::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }

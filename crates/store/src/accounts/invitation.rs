@@ -84,13 +84,11 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, invitation: &Invitation) -> Result<()> {
-    diesel::insert_into(invitations::table).values(invitation).execute(conn)?;
-    Ok(())
+    diesel::insert_into(invitations::table).values(invitation).run(conn)
 }
 
 pub fn set_poll(conn: &mut Connection, id: &InvitationId, poll: &PollId) -> Result<()> {
-    diesel::update(invitations::table.find(id)).set(invitations::poll_id.eq(poll)).execute(conn)?;
-    Ok(())
+    diesel::update(invitations::table.find(id)).set(invitations::poll_id.eq(poll)).run(conn)
 }
 
 /// Whether an invitation for this poll is neither used nor withdrawn. It may have expired.
@@ -99,7 +97,7 @@ pub fn has_unused(conn: &mut Connection, community: &CommunityId, poll: &PollId)
         .filter(invitations::community_id.eq(community))
         .filter(invitations::poll_id.eq(poll))
         .filter(invitations::ended.is_null());
-    Ok(rows.select(invitations::id).first::<InvitationId>(conn).optional()?.is_some())
+    Ok(rows.select(invitations::id).first_optional::<InvitationId>(conn)?.is_some())
 }
 
 /// The invitation with this digest, if it is unused and has not expired.
@@ -112,13 +110,13 @@ pub fn find_valid(
         .filter(invitations::digest.eq(digest))
         .filter(invitations::ended.is_null())
         .filter(invitations::expires_at.gt(now));
-    Ok(row.select(Invitation::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// The invitation with this digest, even if it is used, withdrawn or expired.
 pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Invitation>> {
     let row = invitations::table.filter(invitations::digest.eq(digest));
-    Ok(row.select(Invitation::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Like [`find_valid`], but marks the invitation as used. If calls run concurrently, only one gets
@@ -131,7 +129,7 @@ pub fn consume(conn: &mut Connection, digest: &str, now: Timestamp) -> Result<Op
     let update = diesel::update(row)
         .set(invitations::ended.eq(InvitationEndReason::Used))
         .returning(invitations::all_columns);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Withdraws an unused invitation of a community. Returns whether there was one.
@@ -169,7 +167,7 @@ pub fn find_grant(
     id: &InvitationId,
 ) -> Result<Option<Grant>> {
     let row = invitations::table.find(id).filter(invitations::community_id.eq(community));
-    Ok(row.select(invitations::role).first(conn).optional()?)
+    row.select(invitations::role).first_optional(conn)
 }
 
 /// Withdraws all unused invitations of operators.
@@ -177,10 +175,7 @@ pub fn withdraw_operator_links(conn: &mut Connection) -> Result<()> {
     let rows = invitations::table
         .filter(invitations::role.eq(Grant::Operator))
         .filter(invitations::ended.is_null());
-    diesel::update(rows)
-        .set(invitations::ended.eq(InvitationEndReason::Withdrawn))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).run(conn)
 }
 
 /// Withdraws all unused password reset links of an account.
@@ -188,8 +183,7 @@ pub fn withdraw_reset_links(conn: &mut Connection, account: &AccountId) -> Resul
     let row = invitations::table
         .filter(invitations::account_id.eq(account))
         .filter(invitations::ended.is_null());
-    diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).run(conn)
 }
 
 /// Up to `limit` invitations of a community with an id greater than `after`, ordered by id.
@@ -202,7 +196,7 @@ pub fn page(
     let rows = invitations::table
         .filter(invitations::community_id.eq(community))
         .filter(invitations::id.gt(after));
-    Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
+    rows.order(invitations::id).limit(limit).load(conn)
 }
 
 /// Like [`page`], for an office.
@@ -215,5 +209,5 @@ pub fn office_page(
     let rows = invitations::table
         .filter(invitations::office_id.eq(office))
         .filter(invitations::id.gt(after));
-    Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
+    rows.order(invitations::id).limit(limit).load(conn)
 }

@@ -15,8 +15,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {
-    diesel::insert_into(known_browsers::table).values(browser).execute(conn)?;
-    Ok(())
+    diesel::insert_into(known_browsers::table).values(browser).run(conn)
 }
 
 pub fn contains(
@@ -41,11 +40,9 @@ pub fn delete_all_except(
     diesel::delete(
         known_browsers::table.filter(dsl::account_id.eq(account)).filter(dsl::id.ne(except_id)),
     )
-    .execute(conn)?;
-    Ok(())
+    .run(conn)
 }
 
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
-    diesel::delete(known_browsers::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
-    Ok(())
+    diesel::delete(known_browsers::table.filter(dsl::expires_at.lt(now))).run(conn)
 }

@@ -18,7 +18,7 @@ pub fn count_by_account(
         .filter(dsl::chain.eq(chain))
         .filter(dsl::action.eq_any(actions))
         .filter(dsl::at.ge(since));
-    Ok(rows.group_by(dsl::account_id).select((dsl::account_id, count_star())).load(conn)?)
+    rows.group_by(dsl::account_id).select((dsl::account_id, count_star())).load(conn)
 }
 
 /// Returns the times of an account's latest entries with one of these actions, newest first.
@@ -34,10 +34,9 @@ pub fn list_times(
         .filter(dsl::chain.eq(chain))
         .filter(dsl::action.eq_any(actions))
         .filter(dsl::at.ge(since));
-    Ok(rows
-        .filter(dsl::account_id.eq(account))
+    rows.filter(dsl::account_id.eq(account))
         .order(dsl::at.desc())
         .limit(limit)
         .select(dsl::at)
-        .load(conn)?)
+        .load(conn)
 }

@@ -71,16 +71,12 @@ diesel::allow_tables_to_appear_in_same_query!(memberships, accounts);
 
 /// Inserts a membership. Returns `StoreError::Duplicate` if the account already has this role.
 pub fn add(conn: &mut Connection, membership: &Membership) -> Result<()> {
-    diesel::insert_into(memberships::table).values(membership).execute(conn)?;
-    Ok(())
+    diesel::insert_into(memberships::table).values(membership).run(conn)
 }
 
 pub fn list_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec<Membership>> {
     let rows = memberships::table.filter(memberships::account_id.eq(account));
-    Ok(rows
-        .order((memberships::community_id, memberships::role))
-        .select(Membership::as_select())
-        .load(conn)?)
+    rows.order((memberships::community_id, memberships::role)).load(conn)
 }
 
 pub fn list_in_community(
@@ -91,7 +87,7 @@ pub fn list_in_community(
     let rows = memberships::table
         .filter(memberships::community_id.eq(community))
         .filter(memberships::account_id.eq(account));
-    Ok(rows.order(memberships::role).select(Membership::as_select()).load(conn)?)
+    rows.order(memberships::role).load(conn)
 }
 
 /// A page of a community's staff, ordered by account and role.
@@ -111,7 +107,7 @@ pub fn page(
             .order((memberships::account_id, memberships::role))
             .limit(limit)
             .select((Membership::as_select(), accounts::login, accounts::name));
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// Up to `limit` memberships of all communities with their accounts, oldest first.
@@ -120,7 +116,7 @@ pub fn all(conn: &mut Connection, limit: i64) -> Result<Vec<StaffRow>> {
         .inner_join(accounts::table)
         .order((memberships::granted_at, memberships::role))
         .limit(limit);
-    Ok(rows.select((Membership::as_select(), accounts::login, accounts::name)).load(conn)?)
+    rows.select((Membership::as_select(), accounts::login, accounts::name)).load(conn)
 }
 
 /// Sets a canvasser's buildings, unless the row was changed since `version`. Returns whether it was
@@ -162,5 +158,5 @@ pub fn count(conn: &mut Connection, community: &CommunityId, role: Role) -> Resu
     let rows = memberships::table
         .filter(memberships::community_id.eq(community))
         .filter(memberships::role.eq(role));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }

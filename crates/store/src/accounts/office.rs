@@ -53,12 +53,11 @@ diesel::allow_tables_to_appear_in_same_query!(office_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(office_staff, offices);
 
 pub fn add(conn: &mut Connection, office: &Office) -> Result<()> {
-    diesel::insert_into(offices::table).values(office).execute(conn)?;
-    Ok(())
+    diesel::insert_into(offices::table).values(office).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &OfficeId) -> Result<Option<Office>> {
-    Ok(offices::table.find(id).select(Office::as_select()).first(conn).optional()?)
+    offices::table.find(id).first_optional(conn)
 }
 
 /// A page of offices after the id `after`. `only` limits it to those with these ids.
@@ -68,11 +67,11 @@ pub fn page(
     after: &str,
     limit: i64,
 ) -> Result<Vec<Office>> {
-    let mut rows = offices::table.select(Office::as_select()).into_boxed::<MultiBackend>();
+    let mut rows = offices::table.into_boxed::<MultiBackend>();
     if let Some(ids) = only {
         rows = rows.filter(offices::id.eq_any(ids));
     }
-    Ok(rows.filter(offices::id.gt(after)).order(offices::id).limit(limit).load(conn)?)
+    rows.filter(offices::id.gt(after)).order(offices::id).limit(limit).load(conn)
 }
 
 /// Updates name, address and district, unless the office was changed since `office.version`.
@@ -91,14 +90,11 @@ pub fn update(conn: &mut Connection, office: &Office) -> Result<bool> {
 /// Returns a district's subdistrict offices. For a subdistrict office, returns just that office.
 pub fn list_streets(conn: &mut Connection, id: &OfficeId) -> Result<Vec<Office>> {
     let rows = offices::table.filter(offices::id.eq(id).or(offices::district_id.eq(id)));
-    Ok(rows.filter(offices::kind.eq(OfficeKind::Street)).select(Office::as_select()).load(conn)?)
+    rows.filter(offices::kind.eq(OfficeKind::Street)).load(conn)
 }
 
 pub fn count_communities(conn: &mut Connection, streets: &[OfficeId]) -> Result<i64> {
-    Ok(communities::table
-        .filter(communities::office_id.eq_any(streets))
-        .count()
-        .get_result(conn)?)
+    communities::table.filter(communities::office_id.eq_any(streets)).count().get_result(conn)
 }
 
 /// Returns the offices that an account works for.
@@ -106,11 +102,7 @@ pub fn list_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec
     let own_office_ids = office_staff::table
         .filter(office_staff::account_id.eq(account))
         .select(office_staff::office_id);
-    Ok(offices::table
-        .filter(offices::id.eq_any(own_office_ids))
-        .order(offices::id)
-        .select(Office::as_select())
-        .load(conn)?)
+    offices::table.filter(offices::id.eq_any(own_office_ids)).order(offices::id).load(conn)
 }
 
 /// Returns the ids of the offices that an account works for, and of the offices below them.
@@ -141,8 +133,7 @@ pub fn add_staff(
         office_staff::account_id.eq(account),
         office_staff::granted_at.eq(now),
     );
-    diesel::insert_into(office_staff::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(office_staff::table).values(row).run(conn)
 }
 
 /// A page of an office's staff, ordered by id.
@@ -156,11 +147,10 @@ pub fn staff_page(
         .filter(office_staff::office_id.eq(office))
         .select(office_staff::account_id);
     let rows = accounts::table.filter(accounts::id.eq_any(staff)).filter(accounts::id.gt(after));
-    Ok(rows
-        .order(accounts::id)
+    rows.order(accounts::id)
         .limit(limit)
         .select((accounts::id, accounts::login, accounts::name))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Returns whether the account was on the office's staff.

@@ -41,20 +41,15 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, token: &ProgramToken) -> Result<()> {
-    diesel::insert_into(program_tokens::table).values(token).execute(conn)?;
-    Ok(())
+    diesel::insert_into(program_tokens::table).values(token).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &ProgramTokenId) -> Result<Option<ProgramToken>> {
-    Ok(program_tokens::table.find(id).select(ProgramToken::as_select()).first(conn).optional()?)
+    program_tokens::table.find(id).first_optional(conn)
 }
 
 pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<ProgramToken>> {
-    Ok(program_tokens::table
-        .filter(dsl::digest.eq(digest))
-        .select(ProgramToken::as_select())
-        .first(conn)
-        .optional()?)
+    program_tokens::table.filter(dsl::digest.eq(digest)).first_optional(conn)
 }
 
 /// Up to `limit` valid tokens with an id greater than `after`, ordered by id: those of one account,
@@ -68,17 +63,16 @@ pub fn page(
 ) -> Result<Vec<ProgramToken>> {
     let rows = program_tokens::table.filter(dsl::id.gt(after)).filter(dsl::revoked_at.is_null());
     let rows = rows.filter(dsl::expires_at.is_null().or(dsl::expires_at.gt(now)));
-    let rows = rows.order(dsl::id).limit(limit).select(ProgramToken::as_select());
-    Ok(match account {
-        Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn)?,
-        None => rows.load(conn)?,
-    })
+    let rows = rows.order(dsl::id).limit(limit);
+    match account {
+        Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn),
+        None => rows.load(conn),
+    }
 }
 
 /// Records a use. It locks the row, so that a concurrent revocation cannot miss a new session.
 pub fn mark_used(conn: &mut Connection, id: &ProgramTokenId, now: Timestamp) -> Result<()> {
-    diesel::update(program_tokens::table.find(id)).set(dsl::used_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(program_tokens::table.find(id)).set(dsl::used_at.eq(now)).run(conn)
 }
 
 /// Returns false if the token was revoked already.
@@ -90,6 +84,5 @@ pub fn revoke(conn: &mut Connection, id: &ProgramTokenId, now: Timestamp) -> Res
 pub fn revoke_all(conn: &mut Connection, account: &AccountId, now: Timestamp) -> Result<()> {
     let rows =
         program_tokens::table.filter(dsl::account_id.eq(account)).filter(dsl::revoked_at.is_null());
-    diesel::update(rows).set(dsl::revoked_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(dsl::revoked_at.eq(now)).run(conn)
 }

@@ -19,11 +19,9 @@ pub fn is_on(conn: &mut Connection) -> Result<bool> {
 pub fn turn_on(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::insert_into(second_factor::table)
         .values((dsl::id.eq("sms"), dsl::turned_on_at.eq(now)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn turn_off(conn: &mut Connection) -> Result<()> {
-    diesel::delete(second_factor::table).execute(conn)?;
-    Ok(())
+    diesel::delete(second_factor::table).run(conn)
 }

@@ -41,13 +41,11 @@ table! {
 diesel::allow_tables_to_appear_in_same_query!(refresh_tokens, sessions);
 
 pub fn add(conn: &mut Connection, session: &Session) -> Result<()> {
-    diesel::insert_into(sessions::table).values(session).execute(conn)?;
-    Ok(())
+    diesel::insert_into(sessions::table).values(session).run(conn)
 }
 
 pub fn add_token(conn: &mut Connection, token: &RefreshToken) -> Result<()> {
-    diesel::insert_into(refresh_tokens::table).values(token).execute(conn)?;
-    Ok(())
+    diesel::insert_into(refresh_tokens::table).values(token).run(conn)
 }
 
 /// Marks a token as used and returns its session's id. If calls run concurrently, only one gets the
@@ -64,7 +62,7 @@ pub fn consume_token(
     let update = diesel::update(row)
         .set(refresh_tokens::used_at.eq(now))
         .returning(refresh_tokens::session_id);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Returns the id of the session that a refresh token belongs to, and the time when the token
@@ -76,17 +74,17 @@ pub fn find_session_and_expiry(
     let row = refresh_tokens::table
         .find(digest)
         .select((refresh_tokens::session_id, refresh_tokens::expires_at));
-    Ok(row.first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds the session id for a refresh token that was already used.
 pub fn id_by_used_token(conn: &mut Connection, digest: &str) -> Result<Option<SessionId>> {
     let row = refresh_tokens::table.find(digest).filter(refresh_tokens::used_at.is_not_null());
-    Ok(row.select(refresh_tokens::session_id).first(conn).optional()?)
+    row.select(refresh_tokens::session_id).first_optional(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &SessionId) -> Result<Option<Session>> {
-    Ok(sessions::table.find(id).select(Session::as_select()).first(conn).optional()?)
+    sessions::table.find(id).first_optional(conn)
 }
 
 /// Ends a session. Returns false if it had ended already.
@@ -106,8 +104,7 @@ pub fn end_all_except(
         .filter(sessions::account_id.eq(account))
         .filter(sessions::id.ne(except_id.map_or("", SessionId::as_str)))
         .filter(sessions::ended.is_null());
-    diesel::update(rows).set(sessions::ended.eq(reason)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(sessions::ended.eq(reason)).run(conn)
 }
 
 /// Ends the sessions of an account that were opened with this token.
@@ -120,8 +117,7 @@ pub fn end_by_credential(
         .filter(sessions::account_id.eq(account))
         .filter(sessions::credential_id.eq(credential))
         .filter(sessions::ended.is_null());
-    diesel::update(rows).set(sessions::ended.eq(SessionEndReason::SignedOut)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(sessions::ended.eq(SessionEndReason::SignedOut)).run(conn)
 }
 
 /// Counts the sessions of an account that can still be refreshed, except the one with the given id.
@@ -139,17 +135,16 @@ pub fn count_others(
     let tokens = refresh_tokens::table
         .filter(refresh_tokens::used_at.is_null())
         .filter(refresh_tokens::expires_at.gt(now));
-    Ok(tokens
+    tokens
         .filter(refresh_tokens::session_id.eq_any(open.select(sessions::id)))
         .count()
-        .get_result(conn)?)
+        .get_result(conn)
 }
 
 /// Deletes expired sessions with their tokens.
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let expired = sessions::table.filter(sessions::expires_at.lt(now));
     let is_session_expired = refresh_tokens::session_id.eq_any(expired.select(sessions::id));
-    diesel::delete(refresh_tokens::table.filter(is_session_expired)).execute(conn)?;
-    diesel::delete(expired).execute(conn)?;
-    Ok(())
+    diesel::delete(refresh_tokens::table.filter(is_session_expired)).run(conn)?;
+    diesel::delete(expired).run(conn)
 }

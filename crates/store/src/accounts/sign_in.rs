@@ -50,8 +50,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, row: &SignIn) -> Result<()> {
-    diesel::insert_into(sign_ins::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(sign_ins::table).values(row).run(conn)
 }
 
 /// Returns up to `limit` sign-ins before the id `before`, newest first, optionally for one account.
@@ -61,20 +60,16 @@ pub fn page(
     before: &str,
     limit: i64,
 ) -> Result<Vec<SignIn>> {
-    let rows = sign_ins::table
-        .filter(dsl::id.lt(before))
-        .order(dsl::id.desc())
-        .limit(limit)
-        .select(SignIn::as_select());
-    Ok(match account {
-        Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn)?,
-        None => rows.load(conn)?,
-    })
+    let rows = sign_ins::table.filter(dsl::id.lt(before)).order(dsl::id.desc()).limit(limit);
+    match account {
+        Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn),
+        None => rows.load(conn),
+    }
 }
 
 pub fn has_event(conn: &mut Connection, account: &AccountId, event: SignInEvent) -> Result<bool> {
     let rows = sign_ins::table.filter(dsl::account_id.eq(account)).filter(dsl::event.eq(event));
-    Ok(rows.select(dsl::id).first::<String>(conn).optional()?.is_some())
+    Ok(rows.select(dsl::id).first_optional::<String>(conn)?.is_some())
 }
 
 /// Returns up to `limit` accounts that a non-browser client has accessed with only a password since
@@ -87,10 +82,9 @@ pub fn list_program_accounts(
     let rows =
         sign_ins::table.filter(dsl::at.ge(since)).filter(dsl::event.eq(SignInEvent::Password));
     let rows = rows.filter(dsl::from_browser.eq(false)).filter(dsl::account_id.is_not_null());
-    Ok(rows.select(dsl::account_id.assume_not_null()).distinct().limit(limit).load(conn)?)
+    rows.select(dsl::account_id.assume_not_null()).distinct().limit(limit).load(conn)
 }
 
 pub fn delete_before(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
-    diesel::delete(sign_ins::table.filter(dsl::at.lt(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(sign_ins::table.filter(dsl::at.lt(cutoff))).run(conn)
 }

@@ -20,8 +20,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {
-    diesel::insert_into(staff_codes::table).values(code).execute(conn)?;
-    Ok(())
+    diesel::insert_into(staff_codes::table).values(code).run(conn)
 }
 
 /// Counts an attempt at each of a recipient's codes that has attempts left, and returns their ids
@@ -37,7 +36,7 @@ pub fn increment_attempts(
         .filter(dsl::expires_at.gt(now));
     let update = diesel::update(rows.filter(dsl::attempts.lt(max)))
         .set(dsl::attempts.eq(plus_one(dsl::attempts)));
-    Ok(update.returning((dsl::id, dsl::digest)).load(conn)?)
+    update.returning((dsl::id, dsl::digest)).load(conn)
 }
 
 /// Returns whether there was such a code.
@@ -51,15 +50,11 @@ pub fn delete_untried(conn: &mut Connection, id: &str) -> Result<bool> {
 }
 
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
-    diesel::delete(staff_codes::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
-    Ok(())
+    diesel::delete(staff_codes::table.filter(dsl::expires_at.lt(now))).run(conn)
 }
 
 /// Takes one use off the rate limit for `key`.
 pub fn refund_rate_limit(conn: &mut Connection, key: &str) -> Result<()> {
     let row = code_limits::table.find(key).filter(code_limits::sent.gt(0));
-    diesel::update(row)
-        .set(code_limits::sent.eq(column_plus(code_limits::sent, -1)))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(row).set(code_limits::sent.eq(column_plus(code_limits::sent, -1))).run(conn)
 }

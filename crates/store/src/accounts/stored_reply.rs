@@ -22,16 +22,14 @@ table! {
 /// Stores a reply. Returns `StoreError::Duplicate` if a concurrent request with the same key stored
 /// one first.
 pub fn add(conn: &mut Connection, reply: &ReplyRow) -> Result<()> {
-    diesel::insert_into(answers::table).values(reply).execute(conn)?;
-    Ok(())
+    diesel::insert_into(answers::table).values(reply).run(conn)
 }
 
 pub fn find(conn: &mut Connection, scope: &str, key: &str) -> Result<Option<ReplyRow>> {
-    Ok(answers::table.find((scope, key)).select(ReplyRow::as_select()).first(conn).optional()?)
+    answers::table.find((scope, key)).first_optional(conn)
 }
 
 /// Deletes replies stored before `cutoff`.
 pub fn delete_expired(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
-    diesel::delete(answers::table.filter(answers::created_at.lt(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(answers::table.filter(answers::created_at.lt(cutoff))).run(conn)
 }

@@ -53,12 +53,11 @@ macro_rules! is_free {
 }
 
 pub fn add(conn: &mut Connection, webhook: &Webhook) -> Result<()> {
-    diesel::insert_into(webhooks::table).values(webhook).execute(conn)?;
-    Ok(())
+    diesel::insert_into(webhooks::table).values(webhook).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &WebhookId) -> Result<Option<Webhook>> {
-    Ok(webhooks::table.find(id).select(Webhook::as_select()).first(conn).optional()?)
+    webhooks::table.find(id).first_optional(conn)
 }
 
 /// Returns up to `limit` of a community's webhooks with an id greater than `after`.
@@ -72,17 +71,15 @@ pub fn page(
         .filter(webhooks::community_id.eq(community))
         .filter(webhooks::id.gt(after))
         .order(webhooks::id);
-    Ok(rows.limit(limit).select(Webhook::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 pub fn delete(conn: &mut Connection, id: &WebhookId) -> Result<()> {
-    diesel::delete(webhooks::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(webhooks::table.find(id)).run(conn)
 }
 
 pub fn set_due_time(conn: &mut Connection, id: &WebhookId, due_at: Timestamp) -> Result<()> {
-    diesel::update(webhooks::table.find(id)).set(webhooks::due_at.eq(due_at)).execute(conn)?;
-    Ok(())
+    diesel::update(webhooks::table.find(id)).set(webhooks::due_at.eq(due_at)).run(conn)
 }
 
 /// Lists the webhooks that have an event to deliver now, those that have waited longest first.
@@ -97,7 +94,7 @@ pub fn list_due(
         .filter(webhooks::delivered_position.lt(feeds::last_position))
         .filter(is_free!(now, longest))
         .order((webhooks::due_at, webhooks::id));
-    Ok(rows.limit(limit).select(webhooks::id).load(conn)?)
+    rows.limit(limit).select(webhooks::id).load(conn)
 }
 
 /// Takes the lease and counts an attempt. Returns false if the webhook is not free, or if another
@@ -131,12 +128,11 @@ pub fn release(conn: &mut Connection, webhook: &Webhook) -> Result<()> {
         webhooks::failing_since.eq(webhook.failing_since),
         webhooks::failure.eq(&webhook.failure),
     );
-    diesel::update(row).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(change).run(conn)
 }
 
 pub fn count(conn: &mut Connection) -> Result<i64> {
-    Ok(webhooks::table.count().get_result(conn)?)
+    webhooks::table.count().get_result(conn)
 }
 
 /// Lists the webhooks whose last attempt failed, those that have failed longest first.
@@ -144,5 +140,5 @@ pub fn list_failing(conn: &mut Connection) -> Result<Vec<Webhook>> {
     let rows = webhooks::table
         .filter(webhooks::failing_since.is_not_null())
         .order((webhooks::failing_since, webhooks::id));
-    Ok(rows.select(Webhook::as_select()).load(conn)?)
+    rows.load(conn)
 }

@@ -33,18 +33,18 @@ table! {
 /// The limits of the service and of one community.
 pub fn list_for(conn: &mut Connection, scope: &str) -> Result<Vec<StoredLimit>> {
     let rows = budget_limits::table.filter(dsl::scope.eq(SERVICE_SCOPE).or(dsl::scope.eq(scope)));
-    Ok(rows.select(StoredLimit::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// All limits. They are few, because each was set by hand.
 pub fn list_all(conn: &mut Connection) -> Result<Vec<StoredLimit>> {
-    Ok(budget_limits::table.select(StoredLimit::as_select()).load(conn)?)
+    budget_limits::table.load(conn)
 }
 
 /// Sets a limit, or removes it if `amount` is `None`.
 pub fn set(conn: &mut Connection, scope: &str, name: LimitName, amount: Option<i64>) -> Result<()> {
     diesel::delete(budget_limits::table.filter(dsl::scope.eq(scope)).filter(dsl::name.eq(name)))
-        .execute(conn)?;
+        .run(conn)?;
     if let Some(amount) = amount {
         diesel::insert_into(budget_limits::table)
             .values(StoredLimit { scope: scope.to_owned(), name, amount })

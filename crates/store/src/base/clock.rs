@@ -26,7 +26,7 @@ pub fn latest_credible(now: Timestamp) -> Timestamp {
 
 /// Returns the latest observed clock time; `None` if the clock is not being monitored.
 pub fn last_seen(conn: &mut Connection) -> Result<Option<Timestamp>> {
-    Ok(dsl::clock.find(ROW_ID).select(dsl::seen_at).first(conn).optional()?)
+    dsl::clock.find(ROW_ID).select(dsl::seen_at).first_optional(conn)
 }
 
 /// What the service remembers about the clock.
@@ -40,12 +40,11 @@ pub struct Watch {
 
 /// Returns `None` if the clock is not being monitored.
 pub fn load(conn: &mut Connection) -> Result<Option<Watch>> {
-    Ok(dsl::clock.find(ROW_ID).select((dsl::seen_at, dsl::doubted_from)).first(conn).optional()?)
+    dsl::clock.find(ROW_ID).select((dsl::seen_at, dsl::doubted_from)).first_optional(conn)
 }
 
 pub fn set_doubted_from(conn: &mut Connection, from: Timestamp) -> Result<()> {
-    diesel::update(dsl::clock.find(ROW_ID)).set(dsl::doubted_from.eq(from)).execute(conn)?;
-    Ok(())
+    diesel::update(dsl::clock.find(ROW_ID)).set(dsl::doubted_from.eq(from)).run(conn)
 }
 
 /// Stores a trusted time, which ends any doubt.
@@ -54,13 +53,12 @@ pub fn set_last_seen(conn: &mut Connection, now: Timestamp) -> Result<()> {
     if diesel::update(dsl::clock.find(ROW_ID)).set(change).execute(conn)? == 0 {
         diesel::insert_into(dsl::clock)
             .values((dsl::id.eq(ROW_ID), dsl::seen_at.eq(now)))
-            .execute(conn)?;
+            .run(conn)?;
     }
     Ok(())
 }
 
 /// Deletes the stored time.
 pub fn clear_last_seen(conn: &mut Connection) -> Result<()> {
-    diesel::delete(dsl::clock.find(ROW_ID)).execute(conn)?;
-    Ok(())
+    diesel::delete(dsl::clock.find(ROW_ID)).run(conn)
 }

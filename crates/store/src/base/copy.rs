@@ -34,8 +34,7 @@ pub fn copy_to(conn: &mut Connection, file: &Path) -> Result<(), BackupError> {
         file.to_str().ok_or(StoreError::NoConnection("the file name is not valid UTF-8".into()))?;
     // `VACUUM INTO` fails if the target file exists and is not empty.
     let query = diesel::sql_query("VACUUM INTO ?").bind::<Text, _>(name);
-    query.execute(conn).map_err(StoreError::from)?;
-    Ok(())
+    Ok(query.run(conn)?)
 }
 
 #[derive(QueryableByName)]
@@ -57,13 +56,13 @@ pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupError> {
     let mut conn = Connection::open(&format!("sqlite:{name}"))?;
 
     let rows: Vec<IntegrityCheckRow> =
-        diesel::sql_query("PRAGMA integrity_check").load(&mut conn).map_err(StoreError::from)?;
+        diesel::sql_query("PRAGMA integrity_check").load(&mut conn)?;
     if let Some(failed_check) = rows.iter().find(|row| row.integrity_check != "ok") {
         return Err(BackupError::Damaged(failed_check.integrity_check.clone()));
     }
 
     let violations: Vec<ForeignKeyViolation> =
-        diesel::sql_query("PRAGMA foreign_key_check").load(&mut conn).map_err(StoreError::from)?;
+        diesel::sql_query("PRAGMA foreign_key_check").load(&mut conn)?;
     if let Some(violation) = violations.first() {
         return Err(BackupError::Damaged(format!(
             "a row in {} refers to a missing row",

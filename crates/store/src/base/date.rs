@@ -97,7 +97,7 @@ mod tests {
 
     fn read(text: &str) -> QueryResult<StoredDate> {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
-        diesel::select(text.into_sql::<Text>()).get_result(&mut conn)
+        diesel::RunQueryDsl::get_result(diesel::select(text.into_sql::<Text>()), &mut conn)
     }
 
     #[test]

@@ -58,26 +58,26 @@ diesel::table! {
 /// Inserts a file with its content. Returns `StoreError::Duplicate` if another file already has the
 /// same position.
 pub fn add(conn: &mut Connection, file: &File, sealed_content: &str) -> Result<()> {
-    diesel::insert_into(files::table).values(file).execute(conn)?;
+    diesel::insert_into(files::table).values(file).run(conn)?;
     let content = (file_contents::id.eq(&file.id), file_contents::sealed.eq(sealed_content));
-    diesel::insert_into(file_contents::table).values(content).execute(conn)?;
+    diesel::insert_into(file_contents::table).values(content).run(conn)?;
     stored_bytes::add(conn, &file.community_id, file.bytes)
 }
 
 /// The files of an object, oldest first.
 pub fn list(conn: &mut Connection, kind: OwnerKind, owner: &str) -> Result<Vec<File>> {
     let rows = files::table.filter(files::owner_kind.eq(kind)).filter(files::owner_id.eq(owner));
-    Ok(rows.order(files::id).select(File::as_select()).load(conn)?)
+    rows.order(files::id).load(conn)
 }
 
 /// Returns the encrypted content of a file.
 pub fn content(conn: &mut Connection, id: &FileId) -> Result<Option<String>> {
-    Ok(file_contents::table.find(id).select(file_contents::sealed).first(conn).optional()?)
+    file_contents::table.find(id).select(file_contents::sealed).first_optional(conn)
 }
 
 /// Deletes files with their contents.
 pub fn remove(conn: &mut Connection, ids: &[FileId]) -> Result<()> {
-    diesel::delete(file_contents::table.filter(file_contents::id.eq_any(ids))).execute(conn)?;
+    diesel::delete(file_contents::table.filter(file_contents::id.eq_any(ids))).run(conn)?;
     let delete = diesel::delete(files::table.filter(files::id.eq_any(ids)))
         .returning((files::community_id, files::bytes));
     for (community, bytes) in delete.load::<(CommunityId, i64)>(conn)? {
@@ -94,12 +94,10 @@ pub fn set_expiry(
     at: Option<Timestamp>,
 ) -> Result<()> {
     let rows = files::table.filter(files::owner_kind.eq(kind)).filter(files::owner_id.eq(owner));
-    diesel::update(rows).set(files::expires_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(files::expires_at.eq(at)).run(conn)
 }
 
 /// Records that a file was uploaded again.
 pub fn set_created_at(conn: &mut Connection, id: &FileId, at: Timestamp) -> Result<()> {
-    diesel::update(files::table.find(id)).set(files::created_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(files::table.find(id)).set(files::created_at.eq(at)).run(conn)
 }

@@ -90,7 +90,7 @@ pub fn compare(conn: &mut Connection, current: Option<&Identity>) -> Result<Iden
 
     let row =
         dsl::database_identity.find(ROW_ID).select((dsl::cluster, dsl::tables, dsl::timeline));
-    Ok(match row.first::<Identity>(conn).optional()? {
+    Ok(match row.first_optional::<Identity>(conn)? {
         None => IdentityChange::Unknown,
         Some(stored) if stored == *current => IdentityChange::None,
         Some(stored)
@@ -107,8 +107,7 @@ pub fn compare(conn: &mut Connection, current: Option<&Identity>) -> Result<Iden
 pub fn lock(conn: &mut Connection) -> Result<()> {
     diesel::update(dsl::database_identity.find(ROW_ID))
         .set(dsl::timeline.eq(dsl::timeline))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Stores the identity, so that this database is no longer treated as a copy.
@@ -121,7 +120,7 @@ pub fn save(conn: &mut Connection, current: &Identity) -> Result<()> {
     if diesel::update(dsl::database_identity.find(ROW_ID)).set(values).execute(conn)? == 0 {
         diesel::insert_into(dsl::database_identity)
             .values((dsl::id.eq(ROW_ID), values))
-            .execute(conn)?;
+            .run(conn)?;
     }
     Ok(())
 }
@@ -132,8 +131,7 @@ pub(crate) fn clear(conn: &mut Connection) -> Result<()> {
     if matches!(conn, Connection::Sqlite(_)) {
         conn.batch_execute("PRAGMA user_version = 0")?;
     }
-    diesel::delete(dsl::database_identity.find(ROW_ID)).execute(conn)?;
-    Ok(())
+    diesel::delete(dsl::database_identity.find(ROW_ID)).run(conn)
 }
 
 /// Marks a SQLite file as a backup. The mark is in the file header, because the backup may have an

@@ -60,8 +60,7 @@ fn pending_migrations(
     conn: &mut Connection,
 ) -> Result<Vec<&'static (i64, &'static str, &'static str)>, MigrationError> {
     let applied_rows =
-        schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(conn);
-    let applied_rows = applied_rows.map_err(StoreError::from)?;
+        schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(conn)?;
 
     for (number, digest) in &applied_rows {
         let known = MIGRATIONS
@@ -102,8 +101,7 @@ pub fn migrate_in_transaction(conn: &mut Connection) -> Result<Vec<&'static str>
             schema_migrations::number.eq(*number),
             schema_migrations::digest.eq(text_digest(text)),
         );
-        let insert_result = diesel::insert_into(schema_migrations::table).values(row).execute(conn);
-        insert_result.map_err(StoreError::from)?;
+        diesel::insert_into(schema_migrations::table).values(row).run(conn)?;
         names.push(*name);
     }
 
@@ -118,7 +116,7 @@ pub(crate) fn list_applied(conn: &mut Connection) -> Result<Vec<i64>> {
         return Ok(Vec::new());
     }
 
-    Ok(schema_migrations::table.select(schema_migrations::number).load(conn)?)
+    schema_migrations::table.select(schema_migrations::number).load(conn)
 }
 
 /// Whether this program has all of these migrations.

@@ -8,15 +8,17 @@
 
 use std::marker::PhantomData;
 
+use diesel::OptionalExtension as _;
 use diesel::dsl::Limit;
 pub(crate) use diesel::expression_methods::*;
 use diesel::query_builder::{AsQuery, AstPass, Query, QueryFragment, QueryId};
 use diesel::query_dsl::methods::{LimitDsl, LoadQuery};
 pub(crate) use diesel::{
-    AsChangeset, Insertable, JoinOnDsl, OptionalExtension, QueryDsl, QueryResult, Queryable,
-    QueryableByName, Selectable, SelectableHelper,
+    AsChangeset, Insertable, JoinOnDsl, QueryDsl, QueryResult, Queryable, QueryableByName,
+    Selectable, SelectableHelper,
 };
 
+use crate::Result;
 use crate::base::connection::{AnyConnection, MultiBackend};
 
 /// Any statement whose rows have the SQL type `R`.
@@ -39,45 +41,75 @@ impl<R> Query for BoxedStatement<'_, R> {
 
 impl<R> diesel::RunQueryDsl<AnyConnection> for BoxedStatement<'_, R> {}
 
+fn erase<'q, Q>(query: Q) -> BoxedStatement<'q, Q::SqlType>
+where
+    Q: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
+{
+    BoxedStatement(Box::new(query.as_query()), PhantomData)
+}
+
 /// The methods of [`diesel::RunQueryDsl`] that we use. Each one turns the query into a trait object
-/// before running it.
+/// before running it, and fails with a [`StoreError`](crate::StoreError).
 pub(crate) trait RunTypeErased: Sized {
     /// Returns the number of changed rows.
-    fn execute(self, conn: &mut AnyConnection) -> QueryResult<usize>
+    fn execute(self, conn: &mut AnyConnection) -> Result<usize>
     where
         Self: QueryFragment<MultiBackend>,
     {
-        diesel::RunQueryDsl::execute(BoxedStatement::<()>(Box::new(self), PhantomData), conn)
+        Ok(diesel::RunQueryDsl::execute(BoxedStatement::<()>(Box::new(self), PhantomData), conn)?)
+    }
+
+    /// Like `execute`, where the number of changed rows does not matter.
+    fn run(self, conn: &mut AnyConnection) -> Result<()>
+    where
+        Self: QueryFragment<MultiBackend>,
+    {
+        self.execute(conn).map(drop)
     }
 
     /// Returns all rows.
-    fn load<'q, U>(self, conn: &mut AnyConnection) -> QueryResult<Vec<U>>
+    fn load<'q, U>(self, conn: &mut AnyConnection) -> Result<Vec<U>>
     where
         Self: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
         BoxedStatement<'q, Self::SqlType>: LoadQuery<'q, AnyConnection, U>,
     {
-        diesel::RunQueryDsl::load(BoxedStatement(Box::new(self.as_query()), PhantomData), conn)
+        Ok(diesel::RunQueryDsl::load(erase(self), conn)?)
     }
 
     /// Returns the first row, or `NotFound`.
-    fn get_result<'q, U>(self, conn: &mut AnyConnection) -> QueryResult<U>
+    fn get_result<'q, U>(self, conn: &mut AnyConnection) -> Result<U>
     where
         Self: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
         BoxedStatement<'q, Self::SqlType>: LoadQuery<'q, AnyConnection, U>,
     {
-        diesel::RunQueryDsl::get_result(
-            BoxedStatement(Box::new(self.as_query()), PhantomData),
-            conn,
-        )
+        Ok(diesel::RunQueryDsl::get_result(erase(self), conn)?)
+    }
+
+    /// Returns the first row, if there is one.
+    fn get_optional<'q, U>(self, conn: &mut AnyConnection) -> Result<Option<U>>
+    where
+        Self: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
+        BoxedStatement<'q, Self::SqlType>: LoadQuery<'q, AnyConnection, U>,
+    {
+        Ok(diesel::RunQueryDsl::get_result(erase(self), conn).optional()?)
     }
 
     /// Like `get_result`, with `LIMIT 1`.
-    fn first<'q, U>(self, conn: &mut AnyConnection) -> QueryResult<U>
+    fn first<'q, U>(self, conn: &mut AnyConnection) -> Result<U>
     where
         Self: LimitDsl<Output: RunTypeErased + AsQuery<Query: QueryFragment<MultiBackend> + 'q>>,
         BoxedStatement<'q, <Limit<Self> as AsQuery>::SqlType>: LoadQuery<'q, AnyConnection, U>,
     {
         LimitDsl::limit(self, 1).get_result(conn)
+    }
+
+    /// Like `get_optional`, with `LIMIT 1`.
+    fn first_optional<'q, U>(self, conn: &mut AnyConnection) -> Result<Option<U>>
+    where
+        Self: LimitDsl<Output: RunTypeErased + AsQuery<Query: QueryFragment<MultiBackend> + 'q>>,
+        BoxedStatement<'q, <Limit<Self> as AsQuery>::SqlType>: LoadQuery<'q, AnyConnection, U>,
+    {
+        LimitDsl::limit(self, 1).get_optional(conn)
     }
 }
 

@@ -18,12 +18,11 @@ diesel::table! {
 
 /// Returns `None` if no service has saved its URL yet.
 pub fn load(conn: &mut Connection) -> Result<Option<String>> {
-    Ok(public_url::table.select(public_url::url).first(conn).optional()?)
+    public_url::table.select(public_url::url).first_optional(conn)
 }
 
 /// Replaces the saved URL.
 pub fn save(conn: &mut Connection, url: &str) -> Result<()> {
     conn.batch_execute(ENSURE_ROW_SQL)?;
-    diesel::update(public_url::table).set(public_url::url.eq(url)).execute(conn)?;
-    Ok(())
+    diesel::update(public_url::table).set(public_url::url.eq(url)).run(conn)
 }

@@ -37,8 +37,7 @@ pub fn find_payer(conn: &mut Connection, community: &CommunityId) -> Result<Comm
     let original: Option<Option<CommunityId>> = communities::table
         .find(community)
         .select(communities::rehearsal_of)
-        .first(conn)
-        .optional()?;
+        .first_optional(conn)?;
     Ok(original.flatten().unwrap_or_else(|| community.to_owned()))
 }
 
@@ -54,7 +53,7 @@ pub fn add(conn: &mut Connection, community: &CommunityId, bytes: i64) -> Result
         .set(dsl::bytes.eq(column_plus(dsl::bytes, bytes)));
     if update.execute(conn)? == 0 && bytes > 0 {
         let row = StoredBytes { community_id, bytes, initial_bytes: 0 };
-        diesel::insert_into(stored_bytes::table).values(row).execute(conn)?;
+        diesel::insert_into(stored_bytes::table).values(row).run(conn)?;
     }
     Ok(())
 }
@@ -72,18 +71,12 @@ pub(crate) fn add_units(
 
 /// Returns the totals of these communities, omitting those that have never stored anything.
 pub fn list(conn: &mut Connection, community_ids: &[&CommunityId]) -> Result<Vec<StoredBytes>> {
-    Ok(stored_bytes::table
-        .filter(dsl::community_id.eq_any(community_ids))
-        .select(StoredBytes::as_select())
-        .load(conn)?)
+    stored_bytes::table.filter(dsl::community_id.eq_any(community_ids)).load(conn)
 }
 
 /// Returns the totals that are at least `min_bytes`.
 pub fn list_large(conn: &mut Connection, min_bytes: i64) -> Result<Vec<StoredBytes>> {
-    Ok(stored_bytes::table
-        .filter(dsl::bytes.ge(min_bytes))
-        .select(StoredBytes::as_select())
-        .load(conn)?)
+    stored_bytes::table.filter(dsl::bytes.ge(min_bytes)).load(conn)
 }
 
 /// Returns the community and size of each open import. Imports are few, so they are measured on
@@ -94,7 +87,7 @@ pub fn list_import_bytes(
 ) -> Result<Vec<(CommunityId, i64)>> {
     let rows = roll_imports::table.filter(roll_imports::community_id.eq_any(ids));
     let rows = rows.filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)?)
+    rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)
 }
 
 /// Subtracts these polls' visit photos from the total. Call it before deleting them.

@@ -51,11 +51,11 @@ where
     BoxedStatement<'q, Last::SqlType>: LoadQuery<'q, Connection, Row>,
 {
     if matches!(conn, Connection::Postgres(_)) {
-        return Ok(CombinedStatement { changes, last }.get_result(conn)?);
+        return CombinedStatement { changes, last }.get_result(conn);
     }
 
     for change in changes {
-        CombinedStatement { changes: &[], last: change }.execute(conn)?;
+        CombinedStatement { changes: &[], last: change }.run(conn)?;
     }
-    Ok(CombinedStatement { changes: &[], last }.get_result(conn)?)
+    CombinedStatement { changes: &[], last }.get_result(conn)
 }

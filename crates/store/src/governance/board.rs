@@ -53,11 +53,10 @@ impl BoardEntryRow {
 }
 
 pub fn add(conn: &mut Connection, row: &BoardEntryRow, content: &str) -> Result<()> {
-    diesel::insert_into(board_entries::table).values(row).execute(conn)?;
+    diesel::insert_into(board_entries::table).values(row).run(conn)?;
     diesel::update(board_entries::table.find(&row.id))
         .set(board_entries::content.eq(content))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// All entries of a community, newest first.
@@ -65,7 +64,7 @@ pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<BoardE
     let rows = board_entries::table
         .filter(board_entries::community_id.eq(community))
         .order(board_entries::number.desc());
-    Ok(rows.select(BoardEntryRow::as_select()).load(conn)?)
+    rows.select(BoardEntryRow::as_select()).load(conn)
 }
 
 /// The number, kind, time and digest of each of a community's entries up to the number `last`,
@@ -84,7 +83,7 @@ pub fn list_digests(
         board_entries::posted_at,
         board_entries::digest,
     );
-    Ok(rows.order(board_entries::number).select(columns).load(conn)?)
+    rows.order(board_entries::number).select(columns).load(conn)
 }
 
 pub fn by_id(
@@ -93,22 +92,21 @@ pub fn by_id(
     id: &BoardEntryId,
 ) -> Result<Option<BoardEntryRow>> {
     let row = board_entries::table.find(id).filter(board_entries::community_id.eq(community));
-    Ok(row.select(BoardEntryRow::as_select()).first(conn).optional()?)
+    row.select(BoardEntryRow::as_select()).first_optional(conn)
 }
 
 /// The id of the entry that replaces this one.
 pub fn find_correction(conn: &mut Connection, id: &BoardEntryId) -> Result<Option<BoardEntryId>> {
-    Ok(board_entries::table
+    board_entries::table
         .filter(board_entries::corrects.eq(id))
         .select(board_entries::id)
-        .first(conn)
-        .optional()?)
+        .first_optional(conn)
 }
 
 /// Returns the ids among `ids` whose entries have been replaced by a correction.
 pub fn list_corrected(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<BoardEntryId>> {
     let rows = board_entries::table.filter(board_entries::corrects.eq_any(ids));
-    Ok(rows.select(board_entries::corrects.assume_not_null()).load(conn)?)
+    rows.select(board_entries::corrects.assume_not_null()).load(conn)
 }
 
 /// The number of the newest entry; 0 if there is none.
@@ -126,7 +124,7 @@ pub fn count_posted_after(
     after: Timestamp,
 ) -> Result<i64> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community));
-    Ok(rows.filter(board_entries::posted_at.gt(after)).count().get_result(conn)?)
+    rows.filter(board_entries::posted_at.gt(after)).count().get_result(conn)
 }
 
 /// Up to `limit` entries before this time and number, newest first.
@@ -145,10 +143,10 @@ pub fn page(
         .order((board_entries::posted_at.desc(), board_entries::number.desc()))
         .limit(limit)
         .select(BoardEntryRow::as_select());
-    Ok(match kind {
-        None => rows.load(conn)?,
-        Some(kind) => rows.filter(board_entries::kind.eq(kind)).load(conn)?,
-    })
+    match kind {
+        None => rows.load(conn),
+        Some(kind) => rows.filter(board_entries::kind.eq(kind)).load(conn),
+    }
 }
 
 /// The entries of one kind with their content as JSON, newest first.
@@ -172,8 +170,7 @@ pub fn find_content(conn: &mut Connection, id: &BoardEntryId) -> Result<Option<S
     Ok(board_entries::table
         .find(id)
         .select(board_entries::content)
-        .first::<Option<String>>(conn)
-        .optional()?
+        .first_optional::<Option<String>>(conn)?
         .flatten())
 }
 
@@ -184,23 +181,22 @@ pub fn list_contents(
 ) -> Result<Vec<(BoardEntryId, String)>> {
     let rows = board_entries::table.filter(board_entries::content.is_not_null());
     let rows = rows.select((board_entries::id, board_entries::content.assume_not_null()));
-    Ok(load_where_in!(conn, rows, board_entries::id, ids))
+    load_where_in!(conn, rows, board_entries::id, ids)
 }
 
 pub fn list_by_ids(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<BoardEntryRow>> {
-    Ok(load_where_in!(
+    load_where_in!(
         conn,
         board_entries::table.select(BoardEntryRow::as_select()),
         board_entries::id,
         ids
-    ))
+    )
 }
 
 pub fn take_files_down(conn: &mut Connection, id: &BoardEntryId, at: Timestamp) -> Result<()> {
     let change =
         (board_entries::state.eq(EntryState::FilesTakenDown), board_entries::taken_down_at.eq(at));
-    diesel::update(board_entries::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(board_entries::table.find(id)).set(change).run(conn)
 }
 
 /// Restores an entry's title and content. Its files stay hidden if `files_taken_down_at` is set.
@@ -219,8 +215,7 @@ pub fn put_back(
         board_entries::remainder.eq(None::<String>),
         board_entries::content.eq(content),
     );
-    diesel::update(board_entries::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(board_entries::table.find(id)).set(change).run(conn)
 }
 
 /// Replaces an entry's title and content with what stays public.
@@ -238,6 +233,5 @@ pub fn take_down(
         board_entries::remainder.eq(remainder),
         board_entries::content.eq(None::<String>),
     );
-    diesel::update(board_entries::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(board_entries::table.find(id)).set(change).run(conn)
 }

@@ -28,25 +28,21 @@ pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<BoardM
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .order(board_marks::next_number);
-    Ok(rows
-        .select((board_marks::next_number, board_marks::is_restore, board_marks::at))
-        .load(conn)?)
+    rows.select((board_marks::next_number, board_marks::is_restore, board_marks::at)).load(conn)
 }
 
 /// Adds a restore marker to every board. The number floors must be raised first.
 pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
     let insert = "INSERT INTO board_marks (community_id, next_number, is_restore) \
          SELECT community_id, last_entry + 1, TRUE FROM number_floors";
-    diesel::sql_query(insert).execute(conn)?;
-    Ok(())
+    diesel::sql_query(insert).run(conn)
 }
 
 /// Sets the time of every undated marker to `now`.
 pub fn set_missing_times(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::update(board_marks::table.filter(board_marks::at.is_null()))
         .set(board_marks::at.eq(now))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Like [`set_missing_times`], but for one community.
@@ -58,6 +54,5 @@ pub fn date_in_community(
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .filter(board_marks::at.is_null());
-    diesel::update(rows).set(board_marks::at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(board_marks::at.eq(now)).run(conn)
 }

@@ -85,16 +85,15 @@ pub fn list_polls_on_rules(
         .filter(polls::community_id.eq(community))
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
         .filter(polls::items.like(procedure).or(polls::items.like(management)));
-    Ok(rows
-        .select((
-            polls::community_id,
-            polls::id,
-            polls::state,
-            polls::public_since,
-            polls::items,
-            polls::meaning,
-        ))
-        .load(conn)?)
+    rows.select((
+        polls::community_id,
+        polls::id,
+        polls::state,
+        polls::public_since,
+        polls::items,
+        polls::meaning,
+    ))
+    .load(conn)
 }
 
 /// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
@@ -106,7 +105,7 @@ pub fn list_answered_petitions(
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))
         .filter(polls::state.ne_all([Phase::Draft, Phase::Cancelled]));
-    Ok(rows.select(poll_origins::petition_id).load(conn)?)
+    rows.select(poll_origins::petition_id).load(conn)
 }
 
 /// Returns the id, count time and certificate of each given poll that has been counted.
@@ -115,7 +114,7 @@ pub fn list_certificates(
     polls: &[&PollId],
 ) -> Result<Vec<(PollId, Timestamp, String)>> {
     let rows = results::table.filter(results::poll_id.eq_any(polls));
-    Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
+    rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)
 }
 
 /// Returns the given document folders that contain at least one file.
@@ -123,7 +122,7 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
     let rows = files::table
         .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
         .filter(files::owner_id.eq_any(folders));
-    Ok(rows.select(files::owner_id).load(conn)?)
+    rows.select(files::owner_id).load(conn)
 }
 
 /// The owners of the files in joint folders, such as `POLL/minutes,summary`, for the polls whose ids
@@ -133,7 +132,7 @@ pub fn list_joint_folders(conn: &mut Connection, first: &str, last: &str) -> Res
         .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
         .filter(files::owner_id.between(first, format!("{last}z")))
         .filter(files::owner_id.like("%/%,%"));
-    Ok(rows.select(files::owner_id).distinct().order(files::owner_id).load(conn)?)
+    rows.select(files::owner_id).distinct().order(files::owner_id).load(conn)
 }
 
 /// The published and the closed recorded votes about the property company or the community's rules.
@@ -149,7 +148,7 @@ pub fn list_recorded_votes(
         .filter(
             content.like(ABOUT_COMPANY).or(content.like(procedure)).or(content.like(management)),
         );
-    Ok(rows.select(ListRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn list_meetings(
@@ -160,15 +159,14 @@ pub fn list_meetings(
     let rows = meetings::table
         .filter(meetings::community_id.eq_any(communities))
         .filter(meetings::term_id.eq_any(terms));
-    Ok(rows
-        .select((
-            meetings::community_id,
-            meetings::id,
-            meetings::state,
-            meetings::day,
-            meetings::plan,
-        ))
-        .load(conn)?)
+    rows.select((
+        meetings::community_id,
+        meetings::id,
+        meetings::state,
+        meetings::day,
+        meetings::plan,
+    ))
+    .load(conn)
 }
 
 /// Returns the board entries about service contracts, financial accounts and the maintenance fund,
@@ -184,7 +182,7 @@ pub fn list_entries(
             EntryKind::Fund,
         ]),
     );
-    Ok(rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?)
+    rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)
 }
 
 /// When each community last posted its rules on the board.
@@ -196,7 +194,7 @@ pub fn list_rules_postings(
         .filter(board_entries::community_id.eq_any(communities))
         .filter(board_entries::kind.eq(EntryKind::Rules))
         .group_by(board_entries::community_id);
-    Ok(rows.select((board_entries::community_id, max(board_entries::posted_at))).load(conn)?)
+    rows.select((board_entries::community_id, max(board_entries::posted_at))).load(conn)
 }
 
 /// Returns when each community's earliest property company account was added.
@@ -207,5 +205,5 @@ pub fn list_company_admissions(
     let rows = company_staff::table
         .filter(company_staff::community_id.eq_any(communities))
         .group_by(company_staff::community_id);
-    Ok(rows.select((company_staff::community_id, min(company_staff::granted_at))).load(conn)?)
+    rows.select((company_staff::community_id, min(company_staff::granted_at))).load(conn)
 }

@@ -22,8 +22,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, tick: &DutyTick) -> Result<()> {
-    diesel::insert_into(duty_ticks::table).values(tick).execute(conn)?;
-    Ok(())
+    diesel::insert_into(duty_ticks::table).values(tick).run(conn)
 }
 
 /// The duties that this party has ticked, as pairs of duty and subject.
@@ -35,7 +34,7 @@ pub fn list(
     let rows = duty_ticks::table
         .filter(duty_ticks::community_id.eq(community))
         .filter(duty_ticks::party.eq(party));
-    Ok(rows.select((duty_ticks::duty, duty_ticks::subject)).load(conn)?)
+    rows.select((duty_ticks::duty, duty_ticks::subject)).load(conn)
 }
 
 /// Deletes a tick. Returns whether it existed.

@@ -109,8 +109,7 @@ pub fn next_number(conn: &mut Connection, community: &CommunityId) -> Result<i64
 }
 
 pub fn add(conn: &mut Connection, issue: &Issue) -> Result<()> {
-    diesel::insert_into(issues::table).values(issue).execute(conn)?;
-    Ok(())
+    diesel::insert_into(issues::table).values(issue).run(conn)
 }
 
 pub fn by_id(
@@ -119,11 +118,11 @@ pub fn by_id(
     id: &IssueId,
 ) -> Result<Option<Issue>> {
     let row = issues::table.find(id).filter(issues::community_id.eq(community));
-    Ok(row.select(Issue::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 pub fn list_by_ids(conn: &mut Connection, ids: &[&IssueId]) -> Result<Vec<Issue>> {
-    Ok(load_where_in!(conn, issues::table.select(Issue::as_select()), issues::id, ids))
+    load_where_in!(conn, issues::table, issues::id, ids)
 }
 
 pub fn by_number(
@@ -133,7 +132,7 @@ pub fn by_number(
 ) -> Result<Option<Issue>> {
     let row =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::number.eq(number));
-    Ok(row.select(Issue::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Up to `limit` issues in one of these states with a number below `before`, newest first. With
@@ -154,14 +153,13 @@ pub fn page(
         .filter(issues::state.eq_any(states).or(is_held))
         .filter(issues::number.lt(before))
         .order(issues::number.desc())
-        .limit(limit)
-        .select(Issue::as_select());
-    Ok(match scope {
-        IssueScope::All => rows.load(conn)?,
-        IssueScope::Community => rows.filter(issues::list_id.is_null()).load(conn)?,
-        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).load(conn)?,
-        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).load(conn)?,
-    })
+        .limit(limit);
+    match scope {
+        IssueScope::All => rows.load(conn),
+        IssueScope::Community => rows.filter(issues::list_id.is_null()).load(conn),
+        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).load(conn),
+        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).load(conn),
+    }
 }
 
 /// Returns the number of issues in this state, and the arrival time of the oldest.
@@ -174,18 +172,14 @@ pub fn load_backlog(
     let rows =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(state));
     let figures = (count_star(), min(issues::at));
-    Ok(match scope {
-        IssueScope::All => rows.select(figures).first(conn)?,
-        IssueScope::Community => {
-            rows.filter(issues::list_id.is_null()).select(figures).first(conn)?
-        }
-        IssueScope::List(list) => {
-            rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?
-        }
+    match scope {
+        IssueScope::All => rows.select(figures).first(conn),
+        IssueScope::Community => rows.filter(issues::list_id.is_null()).select(figures).first(conn),
+        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).select(figures).first(conn),
         IssueScope::Party(party) => {
-            rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)?
+            rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)
         }
-    })
+    }
 }
 
 /// Counts the issues that were due before `today`. An objection that staff have accepted is never
@@ -203,13 +197,13 @@ pub fn load_overdue_backlog(
                 .eq(IssueState::New)
                 .or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())),
         );
-    Ok(rows.select((count_star(), min(issues::at))).first(conn)?)
+    rows.select((count_star(), min(issues::at))).first(conn)
 }
 
 /// Counts the issues that have a reply which awaits approval.
 pub fn count_with_held_replies(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let rows = issues::table.filter(issues::community_id.eq(community));
-    Ok(rows.filter(issues::handling.like(HELD_PATTERN)).count().get_result(conn)?)
+    rows.filter(issues::handling.like(HELD_PATTERN)).count().get_result(conn)
 }
 
 /// The newest issues with this masked name that staff have not accepted yet.
@@ -223,7 +217,7 @@ pub fn list_newest_waiting(
         .filter(issues::community_id.eq(community))
         .filter(issues::state.eq(IssueState::New));
     let rows = rows.filter(issues::masked_name.eq(masked_name)).order(issues::number.desc());
-    Ok(rows.limit(limit).select(Issue::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 /// Returns a page of the issues that staff have accepted, newest first. With a `list`, these are the
@@ -243,8 +237,7 @@ pub fn page_accepted(
             .filter(issues::state.eq(state))
             .filter(issues::number.lt(before))
             .order(issues::number.desc())
-            .limit(limit)
-            .select(Issue::as_select());
+            .limit(limit);
         page.extend(match list {
             Some(list) => rows.filter(issues::list_id.eq(list)).load::<Issue>(conn)?,
             None => rows.filter(issues::list_id.is_null()).load(conn)?,
@@ -267,7 +260,7 @@ pub fn list_waiting_photo_sizes(
     let rows = files::table
         .filter(files::owner_kind.eq(OwnerKind::Claim))
         .filter(files::owner_id.eq_any(waiting_issues.select(issues::id)));
-    Ok(rows.select(files::bytes).load(conn)?)
+    rows.select(files::bytes).load(conn)
 }
 
 /// Saves the columns that staff can change, and increments the version. The community must be
@@ -282,8 +275,7 @@ pub fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
         issues::erase_at.eq(issue.erase_at),
         issues::version.eq(plus_one(issues::version)),
     );
-    diesel::update(issues::table.find(&issue.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(issues::table.find(&issue.id)).set(change).run(conn)
 }
 
 /// Saves the columns that the reporter can change, and increments the version. The community must
@@ -296,8 +288,7 @@ pub fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
         issues::erase_at.eq(issue.erase_at),
         issues::version.eq(plus_one(issues::version)),
     );
-    diesel::update(issues::table.find(&issue.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(issues::table.find(&issue.id)).set(change).run(conn)
 }
 
 /// The number of withdrawn objections to a list.
@@ -309,17 +300,15 @@ pub fn count_withdrawn(
     let rows =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
     // No reply can match, because its quotation marks are escaped.
-    Ok(rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)?)
+    rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)
 }
 
 pub fn set_person(conn: &mut Connection, id: &IssueId, person: &str) -> Result<()> {
-    diesel::update(issues::table.find(id)).set(issues::person.eq(person)).execute(conn)?;
-    Ok(())
+    diesel::update(issues::table.find(id)).set(issues::person.eq(person)).run(conn)
 }
 
 pub fn set_secret_digest(conn: &mut Connection, id: &IssueId, digest: &str) -> Result<()> {
-    diesel::update(issues::table.find(id)).set(issues::secret_digest.eq(digest)).execute(conn)?;
-    Ok(())
+    diesel::update(issues::table.find(id)).set(issues::secret_digest.eq(digest)).run(conn)
 }
 
 /// The id and erasure time of each issue whose personal data are due for erasure by `cutoff`,
@@ -332,15 +321,11 @@ pub fn list_expiring(
     let rows = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::erase_at.le(cutoff));
-    Ok(rows
-        .order(issues::erase_at)
-        .select((issues::id, issues::erase_at.assume_not_null()))
-        .load(conn)?)
+    rows.order(issues::erase_at).select((issues::id, issues::erase_at.assume_not_null())).load(conn)
 }
 
 pub fn postpone_erasure(conn: &mut Connection, id: &IssueId, until: Timestamp) -> Result<()> {
-    diesel::update(issues::table.find(id)).set(issues::erase_at.eq(until)).execute(conn)?;
-    Ok(())
+    diesel::update(issues::table.find(id)).set(issues::erase_at.eq(until)).run(conn)
 }
 
 /// Erases the reporter's details and text by overwriting them with the given encrypted values.
@@ -352,6 +337,5 @@ pub fn erase(conn: &mut Connection, id: &IssueId, person: &str, text: &str) -> R
         issues::secret_digest.eq(""),
         issues::erase_at.eq(None::<Timestamp>),
     );
-    diesel::update(issues::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(issues::table.find(id)).set(change).run(conn)
 }

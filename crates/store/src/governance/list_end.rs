@@ -27,17 +27,15 @@ diesel::table! {
 }
 
 pub fn add(conn: &mut Connection, end: &EndRow) -> Result<()> {
-    diesel::insert_into(list_ends::table).values(end).execute(conn)?;
-    Ok(())
+    diesel::insert_into(list_ends::table).values(end).run(conn)
 }
 
 pub fn find(conn: &mut Connection, list: &NamedListId) -> Result<Option<EndRow>> {
-    Ok(list_ends::table.find(list).select(EndRow::as_select()).first(conn).optional()?)
+    list_ends::table.find(list).first_optional(conn)
 }
 
 pub fn set_entry(conn: &mut Connection, list: &NamedListId, entry: &BoardEntryId) -> Result<()> {
-    diesel::update(list_ends::table.find(list)).set(list_ends::entry_id.eq(entry)).execute(conn)?;
-    Ok(())
+    diesel::update(list_ends::table.find(list)).set(list_ends::entry_id.eq(entry)).run(conn)
 }
 
 /// Records the last response of every open list and petition. Drafts are included, because they may
@@ -48,8 +46,7 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
         list_lines.list_id = named_lists.id), 0) FROM named_lists JOIN number_floors ON \
         number_floors.community_id = named_lists.community_id WHERE named_lists.state IN \
         ('draft', 'published')";
-    diesel::sql_query(insert).execute(conn)?;
-    Ok(())
+    diesel::sql_query(insert).run(conn)
 }
 
 /// Returns the board marker's number and the last surviving response's number for each restore that
@@ -58,5 +55,5 @@ pub fn list_restores(conn: &mut Connection, list: &NamedListId) -> Result<Vec<(i
     let rows = list_restores::table
         .filter(list_restores::list_id.eq(list))
         .order(list_restores::next_number);
-    Ok(rows.select((list_restores::next_number, list_restores::kept)).load(conn)?)
+    rows.select((list_restores::next_number, list_restores::kept)).load(conn)
 }

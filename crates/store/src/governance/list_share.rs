@@ -15,24 +15,22 @@ table! {
 }
 
 pub fn find(conn: &mut Connection, list: &NamedListId) -> Result<Option<ListShares>> {
-    Ok(list_shares::table.find(list).select(ListShares::as_select()).first(conn).optional()?)
+    list_shares::table.find(list).first_optional(conn)
 }
 
 /// Loads only the summary, because the list of payers can be megabytes long.
 pub fn find_summary(conn: &mut Connection, list: &NamedListId) -> Result<Option<String>> {
-    Ok(list_shares::table.find(list).select(list_shares::summary).first(conn).optional()?)
+    list_shares::table.find(list).select(list_shares::summary).first_optional(conn)
 }
 
 /// Replaces a list's cost shares. The list must be locked.
 pub fn replace(conn: &mut Connection, shares: &ListShares) -> Result<()> {
-    diesel::delete(list_shares::table.find(&shares.id)).execute(conn)?;
-    diesel::insert_into(list_shares::table).values(shares).execute(conn)?;
-    Ok(())
+    diesel::delete(list_shares::table.find(&shares.id)).run(conn)?;
+    diesel::insert_into(list_shares::table).values(shares).run(conn)
 }
 
 pub fn erase_payers(conn: &mut Connection, list: &NamedListId) -> Result<()> {
     diesel::update(list_shares::table.find(list))
         .set(list_shares::payers.eq(None::<String>))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }

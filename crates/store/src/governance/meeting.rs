@@ -44,8 +44,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
-    diesel::insert_into(meetings::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(meetings::table).values(row).run(conn)
 }
 
 pub fn find(
@@ -54,7 +53,7 @@ pub fn find(
     id: &MeetingId,
 ) -> Result<Option<MeetingRow>> {
     let row = meetings::table.find(id).filter(meetings::community_id.eq(community));
-    Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// One page of a community's meetings, latest first. The page starts after the meeting with this
@@ -68,18 +67,14 @@ pub fn page(
 ) -> Result<Vec<MeetingRow>> {
     let is_earlier = meetings::day.lt(day).or(meetings::day.eq(day).and(meetings::id.lt(id)));
     let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(is_earlier);
-    Ok(rows
-        .order((meetings::day.desc(), meetings::id.desc()))
-        .limit(limit)
-        .select(MeetingRow::as_select())
-        .load(conn)?)
+    rows.order((meetings::day.desc(), meetings::id.desc())).limit(limit).load(conn)
 }
 
 pub fn count(conn: &mut Connection, community: &CommunityId, term: &TermId) -> Result<i64> {
     let rows = meetings::table
         .filter(meetings::community_id.eq(community))
         .filter(meetings::term_id.eq(term));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 /// The meetings of a term that have minutes and took place after the date `after`.
@@ -93,16 +88,14 @@ pub fn list_held(
         .filter(meetings::community_id.eq(community))
         .filter(meetings::term_id.eq(term));
     let rows = rows.filter(meetings::minutes.is_not_null()).filter(meetings::day.gt(after));
-    Ok(rows.select(MeetingRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Saves a changed meeting. The community must be locked.
 pub fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
-    diesel::update(meetings::table.find(&row.id)).set(row).execute(conn)?;
-    Ok(())
+    diesel::update(meetings::table.find(&row.id)).set(row).run(conn)
 }
 
 pub fn remove(conn: &mut Connection, id: &MeetingId) -> Result<()> {
-    diesel::delete(meetings::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(meetings::table.find(id)).run(conn)
 }

@@ -7,7 +7,7 @@ use yepiao_assembly::list::Purpose;
 use crate::base::prelude::*;
 use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::upkeep::task::Backlog;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
 
 column_enum! {
     /// The state of a list in the database. There is no `Open`: a published list is open from
@@ -96,8 +96,7 @@ diesel::table! {
 }
 
 pub fn add(conn: &mut Connection, list: &ListRow) -> Result<()> {
-    diesel::insert_into(named_lists::table).values(list).execute(conn)?;
-    Ok(())
+    diesel::insert_into(named_lists::table).values(list).run(conn)
 }
 
 pub fn by_id(
@@ -106,36 +105,33 @@ pub fn by_id(
     id: &NamedListId,
 ) -> Result<Option<ListRow>> {
     let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
-    Ok(row.select(ListRow::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 pub fn list_by_ids(conn: &mut Connection, ids: &[&NamedListId]) -> Result<Vec<ListRow>> {
-    Ok(load_where_in!(conn, named_lists::table.select(ListRow::as_select()), named_lists::id, ids))
+    load_where_in!(conn, named_lists::table, named_lists::id, ids)
 }
 
 /// Locks a list until the transaction ends.
 pub fn lock(conn: &mut Connection, community: &CommunityId, id: &NamedListId) -> Result<()> {
     let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
-    diesel::update(row).set(named_lists::version.eq(named_lists::version)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(named_lists::version.eq(named_lists::version)).run(conn)
 }
 
 /// All lists of a community, including petitions, newest first.
 pub fn list_by_community(conn: &mut Connection, community: &CommunityId) -> Result<Vec<ListRow>> {
     let rows = named_lists::table.filter(named_lists::community_id.eq(community));
-    Ok(rows.order(named_lists::id.desc()).select(ListRow::as_select()).load(conn)?)
+    rows.order(named_lists::id.desc()).load(conn)
 }
 
 /// Saves all columns that can change. The list must be locked.
 pub fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
-    diesel::update(named_lists::table.find(&list.id)).set(list).execute(conn)?;
-    Ok(())
+    diesel::update(named_lists::table.find(&list.id)).set(list).run(conn)
 }
 
 /// Deletes a list. It must have no responses: it is a draft, or its responses were erased.
 pub fn remove(conn: &mut Connection, id: &NamedListId) -> Result<()> {
-    diesel::delete(named_lists::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(named_lists::table.find(id)).run(conn)
 }
 
 /// The community and id of each published list, of all communities, whose late entry has ended.
@@ -143,10 +139,9 @@ pub fn list_due(conn: &mut Connection, now: Timestamp) -> Result<Vec<(CommunityI
     let rows = named_lists::table
         .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::entry_ends_at.le(now));
-    Ok(rows
-        .order(named_lists::entry_ends_at)
+    rows.order(named_lists::entry_ends_at)
         .select((named_lists::community_id, named_lists::id))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Counts the lists that are past their deadline but not closed yet. Petitions are excluded.
@@ -160,13 +155,12 @@ pub fn load_overdue_backlog(
         .filter(named_lists::purpose.ne(Purpose::Petition))
         .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::closes_at.le(now));
-    Ok(rows.select((count_star(), min(named_lists::closes_at))).first(conn)?)
+    rows.select((count_star(), min(named_lists::closes_at))).first(conn)
 }
 
 pub fn add_response(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) -> Result<()> {
     let values = (line, list_lines::evidence.eq(sealed_evidence));
-    diesel::insert_into(list_lines::table).values(values).execute(conn)?;
-    Ok(())
+    diesel::insert_into(list_lines::table).values(values).run(conn)
 }
 
 pub fn has_response(conn: &mut Connection, id: &ListLineId) -> Result<bool> {
@@ -185,7 +179,7 @@ pub fn find_line(
     id: &ListLineId,
 ) -> Result<Option<LineRow>> {
     let row = list_lines::table.find(id).filter(list_lines::list_id.eq(list));
-    Ok(row.select(LineRow::as_select()).first(conn).optional()?)
+    row.select(LineRow::as_select()).first_optional(conn)
 }
 
 pub fn find_response_by_number(
@@ -196,7 +190,7 @@ pub fn find_response_by_number(
     let row = list_lines::table
         .filter(list_lines::list_id.eq(list))
         .filter(list_lines::number.eq(number));
-    Ok(row.select(LineRow::as_select()).first(conn).optional()?)
+    row.select(LineRow::as_select()).first_optional(conn)
 }
 
 /// The responses that were stored under these voters' keys, in the order of arrival.
@@ -205,13 +199,11 @@ pub fn list_responses_by_voters(
     list: &NamedListId,
     voters: &[&str],
 ) -> Result<Vec<LineRow>> {
-    let mut lines = Vec::new();
-    for voters in voters.chunks(BATCH_SIZE) {
+    let mut lines: Vec<LineRow> = load_in_batches(voters, |voters| {
         let rows =
             list_lines::table.filter(list_lines::list_id.eq(list)).select(LineRow::as_select());
-        let found: Vec<LineRow> = load_where_in!(conn, rows, list_lines::voter, voters);
-        lines.extend(found);
-    }
+        load_where_in!(conn, rows, list_lines::voter, voters)
+    })?;
     // Sort here, because `ORDER BY` might make the database scan the whole list.
     lines.sort_by_key(|line| line.number);
     Ok(lines)
@@ -220,7 +212,7 @@ pub fn list_responses_by_voters(
 /// All responses of a list, in the order of arrival.
 pub fn list_responses_in_order(conn: &mut Connection, list: &NamedListId) -> Result<Vec<LineRow>> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list));
-    Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
+    rows.order(list_lines::number).select(LineRow::as_select()).load(conn)
 }
 
 /// The id and the encrypted evidence of each response of a list.
@@ -228,10 +220,10 @@ pub fn list_evidence(
     conn: &mut Connection,
     list: &NamedListId,
 ) -> Result<Vec<(ListLineId, String)>> {
-    Ok(list_lines::table
+    list_lines::table
         .filter(list_lines::list_id.eq(list))
         .select((list_lines::id, list_lines::evidence))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Like [`list_evidence`], for the responses with these ids.
@@ -239,17 +231,16 @@ pub fn list_response_evidence(
     conn: &mut Connection,
     ids: &[&ListLineId],
 ) -> Result<Vec<(ListLineId, String)>> {
-    Ok(load_where_in!(
+    load_where_in!(
         conn,
         list_lines::table.select((list_lines::id, list_lines::evidence)),
         list_lines::id,
         ids
-    ))
+    )
 }
 
 pub fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {
-    diesel::insert_into(list_comments::table).values(comment).execute(conn)?;
-    Ok(())
+    diesel::insert_into(list_comments::table).values(comment).run(conn)
 }
 
 /// All comments on a draft, in the order of arrival.
@@ -258,7 +249,7 @@ pub fn list_comments_in_order(
     list: &NamedListId,
 ) -> Result<Vec<CommentRow>> {
     let rows = list_comments::table.filter(list_comments::list_id.eq(list));
-    Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
+    rows.order(list_comments::number).load(conn)
 }
 
 pub fn find_comment(
@@ -269,7 +260,7 @@ pub fn find_comment(
     let row = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::number.eq(number));
-    Ok(row.select(CommentRow::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// The comments that have an answer, in the order of arrival.
@@ -280,14 +271,13 @@ pub fn list_answered_comments(
     let rows = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::answer.is_not_null());
-    Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
+    rows.order(list_comments::number).load(conn)
 }
 
 pub fn set_answer(conn: &mut Connection, comment: &ListLineId, answer: &str) -> Result<()> {
     diesel::update(list_comments::table.find(comment))
         .set(list_comments::answer.eq(answer))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Counts the unanswered comments, except on cancelled lists.
@@ -301,18 +291,17 @@ pub fn load_comment_backlog(conn: &mut Connection, community: &CommunityId) -> R
         .filter(list_comments::community_id.eq(community))
         .filter(list_comments::answer.is_null())
         .filter(list_comments::list_id.ne_all(cancelled_ids));
-    Ok(rows.select((count_star(), min(list_comments::created_at))).first(conn)?)
+    rows.select((count_star(), min(list_comments::created_at))).first(conn)
 }
 
 pub fn add_table(conn: &mut Connection, list: &NamedListId, sealed_table: &str) -> Result<()> {
     diesel::insert_into(list_tables::table)
         .values((list_tables::id.eq(list), list_tables::sealed.eq(sealed_table)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn find_table(conn: &mut Connection, list: &NamedListId) -> Result<Option<String>> {
-    Ok(list_tables::table.find(list).select(list_tables::sealed).first(conn).optional()?)
+    list_tables::table.find(list).select(list_tables::sealed).first_optional(conn)
 }
 
 /// Deletes a list's responses, its table, and the comments that were never published.
@@ -320,8 +309,7 @@ pub fn erase_names(conn: &mut Connection, list: &NamedListId) -> Result<()> {
     let unanswered_comments = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::answer.is_null());
-    diesel::delete(unanswered_comments).execute(conn)?;
-    diesel::delete(list_lines::table.filter(list_lines::list_id.eq(list))).execute(conn)?;
-    diesel::delete(list_tables::table.find(list)).execute(conn)?;
-    Ok(())
+    diesel::delete(unanswered_comments).run(conn)?;
+    diesel::delete(list_lines::table.filter(list_lines::list_id.eq(list))).run(conn)?;
+    diesel::delete(list_tables::table.find(list)).run(conn)
 }

@@ -23,8 +23,7 @@ pub(crate) fn last_issue(conn: &mut Connection, community: &CommunityId) -> Resu
     Ok(number_floors::table
         .find(community)
         .select(number_floors::last_issue)
-        .first::<i64>(conn)
-        .optional()?
+        .first_optional::<i64>(conn)?
         .unwrap_or(0))
 }
 
@@ -33,8 +32,7 @@ pub fn last_entry(conn: &mut Connection, community: &CommunityId) -> Result<i64>
     Ok(number_floors::table
         .find(community)
         .select(number_floors::last_entry)
-        .first::<i64>(conn)
-        .optional()?
+        .first_optional::<i64>(conn)?
         .unwrap_or(0))
 }
 
@@ -46,7 +44,7 @@ pub(crate) fn raise_all(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let add_missing = "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT \
         id, 0, 0 FROM communities WHERE NOT EXISTS (SELECT 1 FROM number_floors WHERE \
         number_floors.community_id = communities.id)";
-    diesel::sql_query(add_missing).execute(conn)?;
+    diesel::sql_query(add_missing).run(conn)?;
 
     for (column, table) in [("last_issue", "issues"), ("last_entry", "board_entries")] {
         let raise = format!(
@@ -54,13 +52,12 @@ pub(crate) fn raise_all(conn: &mut Connection, now: Timestamp) -> Result<()> {
              {table} WHERE {table}.community_id = number_floors.community_id AND number > \
              number_floors.{column}), {column})"
         );
-        diesel::sql_query(raise).execute(conn)?;
+        diesel::sql_query(raise).run(conn)?;
     }
 
     let running =
         poll_counters::table.filter(poll_counters::state.ne_all([Phase::Filed, Phase::Cancelled]));
     diesel::update(running)
         .set(poll_counters::next_objection.eq(column_plus(poll_counters::next_objection, jump)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }

@@ -65,8 +65,7 @@ pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&s
         petitions::directory.eq(sealed_directory),
         petitions::passes_from.eq(row.passes_from),
     );
-    diesel::insert_into(petitions::table).values(values).execute(conn)?;
-    Ok(())
+    diesel::insert_into(petitions::table).values(values).run(conn)
 }
 
 pub fn by_id(
@@ -75,15 +74,14 @@ pub fn by_id(
     id: &NamedListId,
 ) -> Result<Option<PetitionRow>> {
     let row = petitions::table.find(id).filter(petitions::community_id.eq(community));
-    Ok(row.select(PetitionRow::as_select()).first(conn).optional()?)
+    row.select(PetitionRow::as_select()).first_optional(conn)
 }
 
 pub fn find_directory(conn: &mut Connection, id: &NamedListId) -> Result<Option<String>> {
     Ok(petitions::table
         .find(id)
         .select(petitions::directory)
-        .first::<Option<String>>(conn)
-        .optional()?
+        .first_optional::<Option<String>>(conn)?
         .flatten())
 }
 
@@ -102,11 +100,11 @@ pub fn add_phones(conn: &mut Connection, parts: &[PhonesRow]) -> Result<()> {
 }
 
 pub fn find_phones(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    Ok(petition_phones::table.find(id).select(petition_phones::sealed).first(conn).optional()?)
+    petition_phones::table.find(id).select(petition_phones::sealed).first_optional(conn)
 }
 
 pub fn find_tally(conn: &mut Connection, id: &NamedListId) -> Result<Option<String>> {
-    Ok(petition_tallies::table.find(id).select(petition_tallies::sealed).first(conn).optional()?)
+    petition_tallies::table.find(id).select(petition_tallies::sealed).first_optional(conn)
 }
 
 /// The petition must be locked.
@@ -117,7 +115,7 @@ pub fn save_tally(conn: &mut Connection, id: &NamedListId, sealed: &str) -> Resu
         == 0
     {
         let values = (petition_tallies::id.eq(id), petition_tallies::sealed.eq(sealed));
-        diesel::insert_into(petition_tallies::table).values(values).execute(conn)?;
+        diesel::insert_into(petition_tallies::table).values(values).run(conn)?;
     }
     Ok(())
 }
@@ -128,7 +126,7 @@ pub fn list_by_community(
     community: &CommunityId,
 ) -> Result<Vec<PetitionRow>> {
     let rows = petitions::table.filter(petitions::community_id.eq(community));
-    Ok(rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)?)
+    rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)
 }
 
 /// The petitions that were handed in, newest first. The committee may see only these.
@@ -140,8 +138,7 @@ pub fn list_handed_in(conn: &mut Connection, community: &CommunityId) -> Result<
 }
 
 pub fn mark_handed_in(conn: &mut Connection, id: &NamedListId, now: Timestamp) -> Result<()> {
-    diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).run(conn)
 }
 
 /// Revokes an initiator's cookies and existing tokens for all their petitions.
@@ -156,8 +153,7 @@ pub fn revoke_access(
         .filter(petitions::initiator.eq(initiator));
     let change = (petitions::passes_from.eq(now), petitions::cookie_revoked.eq(true));
 
-    diesel::update(rows).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(change).run(conn)
 }
 
 /// Counts the names that an initiator has entered which are not on the roll.
@@ -182,8 +178,7 @@ pub fn save_unknown_names(
 ) -> Result<()> {
     let change =
         (petitions::unknown_names.eq(names.count), petitions::unknown_names_since.eq(names.since));
-    diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(petitions::table.find(id)).set(change).run(conn)
 }
 
 /// Records that this account has read the signers' names. Only the latest time is kept.
@@ -200,7 +195,7 @@ pub fn record_name_access(
             petition_readings::account_id.eq(account),
             petition_readings::read_at.eq(now),
         );
-        diesel::insert_into(petition_readings::table).values(values).execute(conn)?;
+        diesel::insert_into(petition_readings::table).values(values).run(conn)?;
     }
     Ok(())
 }
@@ -213,25 +208,22 @@ pub fn list_name_accesses(
     let rows = petition_readings::table
         .filter(petition_readings::petition_id.eq(id))
         .order(petition_readings::read_at);
-    Ok(rows.select((petition_readings::account_id, petition_readings::read_at)).load(conn)?)
+    rows.select((petition_readings::account_id, petition_readings::read_at)).load(conn)
 }
 
 /// Deletes the phone numbers, and the records of who read the signers' names.
 pub fn erase_personal_data(conn: &mut Connection, id: &NamedListId) -> Result<()> {
     diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id)))
-        .execute(conn)?;
-    diesel::delete(petition_phones::table.filter(petition_phones::petition_id.eq(id)))
-        .execute(conn)?;
-    diesel::delete(petition_tallies::table.find(id)).execute(conn)?;
+        .run(conn)?;
+    diesel::delete(petition_phones::table.filter(petition_phones::petition_id.eq(id))).run(conn)?;
+    diesel::delete(petition_tallies::table.find(id)).run(conn)?;
     let change = (petitions::initiator.eq(None::<&str>), petitions::directory.eq(None::<&str>));
-    diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(petitions::table.find(id)).set(change).run(conn)
 }
 
 /// Deletes a petition. Its personal data must be erased first.
 pub fn remove(conn: &mut Connection, id: &NamedListId) -> Result<()> {
-    diesel::delete(petitions::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(petitions::table.find(id)).run(conn)
 }
 
 /// Returns the id of the newest public poll held in response to a petition, preferring polls that
@@ -246,9 +238,7 @@ pub fn find_answering_poll(
         .filter(polls::community_id.eq(community))
         .filter(poll_origins::petition_id.eq(petition))
         .filter(polls::public_since.is_not_null());
-    Ok(rows
-        .order((polls::state.eq(Phase::Cancelled), polls::id.desc()))
+    rows.order((polls::state.eq(Phase::Cancelled), polls::id.desc()))
         .select(polls::id)
-        .first(conn)
-        .optional()?)
+        .first_optional(conn)
 }

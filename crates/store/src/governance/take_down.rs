@@ -73,15 +73,11 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, row: &TakeDownRow) -> Result<()> {
-    diesel::insert_into(take_downs::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(take_downs::table).values(row).run(conn)
 }
 
 pub fn set_copy(conn: &mut Connection, id: &TakeDownId, sealed_copy: &str) -> Result<()> {
-    diesel::update(take_downs::table.find(id))
-        .set(take_downs::sealed.eq(sealed_copy))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(take_downs::table.find(id)).set(take_downs::sealed.eq(sealed_copy)).run(conn)
 }
 
 pub fn mark_undone(
@@ -92,16 +88,14 @@ pub fn mark_undone(
 ) -> Result<()> {
     diesel::update(take_downs::table.find(id))
         .set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn find_copy(conn: &mut Connection, id: &TakeDownId) -> Result<Option<String>> {
     Ok(take_downs::table
         .find(id)
         .select(take_downs::sealed)
-        .first::<Option<String>>(conn)
-        .optional()?
+        .first_optional::<Option<String>>(conn)?
         .flatten())
 }
 
@@ -111,20 +105,20 @@ pub fn by_id(
     id: &TakeDownId,
 ) -> Result<Option<TakeDownRow>> {
     let row = take_downs::table.find(id).filter(take_downs::community_id.eq(community));
-    Ok(row.select(TakeDownRow::as_select()).first(conn).optional()?)
+    row.select(TakeDownRow::as_select()).first_optional(conn)
 }
 
 /// The take-downs of a subject and its parts, oldest first.
 pub fn list_by_subject(conn: &mut Connection, subject_id: &str) -> Result<Vec<TakeDownRow>> {
     let rows = take_downs::table.filter(take_downs::subject_id.eq(subject_id));
-    Ok(rows.order(take_downs::number).select(TakeDownRow::as_select()).load(conn)?)
+    rows.order(take_downs::number).select(TakeDownRow::as_select()).load(conn)
 }
 
 /// The take-downs of these subjects that are not undone.
 pub fn list_in_effect(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec<TakeDownRow>> {
     let rows =
         take_downs::table.filter(take_downs::undone_at.is_null()).select(TakeDownRow::as_select());
-    Ok(load_where_in!(conn, rows, take_downs::subject_id, subject_ids))
+    load_where_in!(conn, rows, take_downs::subject_id, subject_ids)
 }
 
 /// One page of a community's take-downs of these subjects, with ids below `before`, newest first.
@@ -139,11 +133,7 @@ pub fn page(
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::subject.eq_any(subjects))
         .filter(take_downs::id.lt(before));
-    Ok(rows
-        .order(take_downs::id.desc())
-        .limit(limit)
-        .select(TakeDownRow::as_select())
-        .load(conn)?)
+    rows.order(take_downs::id.desc()).limit(limit).select(TakeDownRow::as_select()).load(conn)
 }
 
 /// Returns the take-downs that still retain attachments.
@@ -151,7 +141,7 @@ pub fn list_with_files(conn: &mut Connection, community: &CommunityId) -> Result
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::files.ne(""));
-    Ok(rows.select(TakeDownRow::as_select()).load(conn)?)
+    rows.select(TakeDownRow::as_select()).load(conn)
 }
 
 /// The ids of the copies that expire by `until`.
@@ -163,12 +153,11 @@ pub fn list_expiring(
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::erase_at.le(until));
-    Ok(rows.select(take_downs::id).load(conn)?)
+    rows.select(take_downs::id).load(conn)
 }
 
 pub fn postpone_erasure(conn: &mut Connection, id: &TakeDownId, until: Timestamp) -> Result<()> {
-    diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).execute(conn)?;
-    Ok(())
+    diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).run(conn)
 }
 
 /// Deletes the copy and releases its attachments. The row stays, because the public notice is made
@@ -179,6 +168,5 @@ pub fn erase_copy(conn: &mut Connection, id: &TakeDownId) -> Result<()> {
         take_downs::files.eq(""),
         take_downs::erase_at.eq(None::<Timestamp>),
     );
-    diesel::update(take_downs::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(take_downs::table.find(id)).set(change).run(conn)
 }

@@ -29,8 +29,7 @@ diesel::table! {
 diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
 
 pub fn add(conn: &mut Connection, row: &TermRow) -> Result<()> {
-    diesel::insert_into(terms::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(terms::table).values(row).run(conn)
 }
 
 pub fn by_id(
@@ -39,7 +38,7 @@ pub fn by_id(
     id: &TermId,
 ) -> Result<Option<TermRow>> {
     let rows = terms::table.find(id).filter(terms::community_id.eq(community));
-    Ok(rows.select(TermRow::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// The terms whose number is less than `before`, newest first.
@@ -51,14 +50,13 @@ pub fn page(
 ) -> Result<Vec<TermRow>> {
     let rows =
         terms::table.filter(terms::community_id.eq(community)).filter(terms::number.lt(before));
-    Ok(rows.order(terms::number.desc()).limit(limit).select(TermRow::as_select()).load(conn)?)
+    rows.order(terms::number.desc()).limit(limit).load(conn)
 }
 
 /// Replaces a term's content and increments its version. The community must be locked.
 pub fn update(conn: &mut Connection, id: &TermId, content: &str) -> Result<()> {
     let change = (terms::content.eq(content), terms::version.eq(plus_one(terms::version)));
-    diesel::update(terms::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(terms::table.find(id)).set(change).run(conn)
 }
 
 /// The final polls about a committee whose results are not applied yet, as pairs of community id
@@ -75,10 +73,10 @@ pub fn list_unapplied_polls(
         )))
         .filter(is_election.or(polls::items.like(r#"%"subject":"committee"%"#)));
     let rows = rows.order((polls::created_at, polls::id)).select((polls::community_id, polls::id));
-    Ok(match community {
-        Some(community) => rows.filter(polls::community_id.eq(community)).load(conn)?,
-        None => rows.load(conn)?,
-    })
+    match community {
+        Some(community) => rows.filter(polls::community_id.eq(community)).load(conn),
+        None => rows.load(conn),
+    }
 }
 
 /// The communities in which a ruling has corrected a result.
@@ -89,7 +87,7 @@ pub fn list_communities_with_corrections(conn: &mut Connection) -> Result<Vec<Co
         return Ok(Vec::new());
     }
 
-    Ok(polls::table.filter(polls::id.eq_any(&corrected)).select(polls::community_id).load(conn)?)
+    polls::table.filter(polls::id.eq_any(&corrected)).select(polls::community_id).load(conn)
 }
 
 pub fn is_applied(conn: &mut Connection, poll: &PollId) -> Result<bool> {
@@ -97,6 +95,5 @@ pub fn is_applied(conn: &mut Connection, poll: &PollId) -> Result<bool> {
 }
 
 pub fn mark_applied(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    diesel::insert_into(term_polls::table).values(term_polls::poll_id.eq(poll)).execute(conn)?;
-    Ok(())
+    diesel::insert_into(term_polls::table).values(term_polls::poll_id.eq(poll)).run(conn)
 }

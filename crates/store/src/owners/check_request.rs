@@ -19,13 +19,12 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, request: &CheckRequest) -> Result<()> {
-    diesel::insert_into(check_requests::table).values(request).execute(conn)?;
-    Ok(())
+    diesel::insert_into(check_requests::table).values(request).run(conn)
 }
 
 pub fn by_serial(conn: &mut Connection, digest: &str) -> Result<Option<CheckRequest>> {
     let row = check_requests::table.filter(check_requests::serial_digest.eq(digest));
-    Ok(row.select(CheckRequest::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 pub fn is_waiting(conn: &mut Connection, id: &IdentityCheckId, now: Timestamp) -> Result<bool> {
@@ -34,18 +33,15 @@ pub fn is_waiting(conn: &mut Connection, id: &IdentityCheckId, now: Timestamp) -
 }
 
 pub fn delete(conn: &mut Connection, id: &IdentityCheckId) -> Result<()> {
-    diesel::delete(check_requests::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(check_requests::table.find(id)).run(conn)
 }
 
 pub fn delete_by_claim(conn: &mut Connection, claim: &ClaimId) -> Result<()> {
     let rows = check_requests::table.filter(check_requests::claim_id.eq(claim));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }
 
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = check_requests::table.filter(check_requests::expires_at.le(now));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }

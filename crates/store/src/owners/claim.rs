@@ -8,7 +8,7 @@ use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
 use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use crate::owners::enrolment::Way;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, plus_one, table};
 
 column_enum! {
     pub enum ClaimStatus { Open, Confirmed, Rejected, Withdrawn }
@@ -129,8 +129,7 @@ diesel::allow_tables_to_appear_in_same_query!(claims, files);
 
 /// Inserts a claim. Returns `StoreError::Duplicate` if its number is already taken.
 pub fn add(conn: &mut Connection, claim: &NewClaim) -> Result<()> {
-    diesel::insert_into(filed_claims::table).values(claim).execute(conn)?;
-    Ok(())
+    diesel::insert_into(filed_claims::table).values(claim).run(conn)
 }
 
 pub fn by_id(
@@ -139,15 +138,11 @@ pub fn by_id(
     id: &ClaimId,
 ) -> Result<Option<Claim>> {
     let row = claims::table.find(id).filter(claims::community_id.eq(community));
-    Ok(row.select(Claim::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Claim>> {
-    Ok(claims::table
-        .filter(claims::number.eq(number))
-        .select(Claim::as_select())
-        .first(conn)
-        .optional()?)
+    claims::table.filter(claims::number.eq(number)).first_optional(conn)
 }
 
 pub fn has_secret(conn: &mut Connection, id: &ClaimId, digest: &str) -> Result<bool> {
@@ -158,15 +153,12 @@ pub fn has_secret(conn: &mut Connection, id: &ClaimId, digest: &str) -> Result<b
 /// Returns the right holder who filed the claim while signed in, or for whom it was confirmed.
 pub fn find_holder(conn: &mut Connection, id: &ClaimId) -> Result<Option<OwnerId>> {
     let holder: Option<Option<OwnerId>> =
-        filed_claims::table.find(id).select(filed_claims::holder).first(conn).optional()?;
+        filed_claims::table.find(id).select(filed_claims::holder).first_optional(conn)?;
     Ok(holder.flatten())
 }
 
 pub fn set_holder(conn: &mut Connection, id: &ClaimId, holder: &OwnerId) -> Result<()> {
-    diesel::update(filed_claims::table.find(id))
-        .set(filed_claims::holder.eq(holder))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(filed_claims::table.find(id)).set(filed_claims::holder.eq(holder)).run(conn)
 }
 
 /// Claims by id, each with its right holder.
@@ -182,11 +174,10 @@ pub fn list_by_phone(
     let rows = filed_claims::table
         .filter(filed_claims::community_id.eq(community))
         .filter(filed_claims::phone_key.eq(key));
-    Ok(rows
-        .order(filed_claims::created_at.desc())
+    rows.order(filed_claims::created_at.desc())
         .limit(limit)
         .select((filed_claims::id, filed_claims::holder))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// The newest claims of a right holder.
@@ -199,11 +190,10 @@ pub fn list_by_holder(
     let rows = filed_claims::table
         .filter(filed_claims::community_id.eq(community))
         .filter(filed_claims::holder.eq(holder));
-    Ok(rows
-        .order(filed_claims::created_at.desc())
+    rows.order(filed_claims::created_at.desc())
         .limit(limit)
         .select((filed_claims::id, filed_claims::holder))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Returns the unerased claims from older releases, which stored no phone digest.
@@ -211,20 +201,13 @@ pub fn list_without_phone_key(conn: &mut Connection, community: &CommunityId) ->
     let rows = filed_claims::table
         .filter(filed_claims::community_id.eq(community))
         .filter(filed_claims::phone_key.is_null());
-    Ok(rows
-        .filter(filed_claims::person.is_not_null())
+    rows.filter(filed_claims::person.is_not_null())
         .select((filed_claims::id, filed_claims::holder))
-        .load(conn)?)
+        .load(conn)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&ClaimId]) -> Result<Vec<Claim>> {
-    let mut rows = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
-        rows.extend(
-            claims::table.filter(claims::id.eq_any(ids)).select(Claim::as_select()).load(conn)?,
-        );
-    }
-    Ok(rows)
+    load_in_batches(ids, |ids| claims::table.filter(claims::id.eq_any(ids)).load(conn))
 }
 
 /// Returns when the oldest pending phone number change was submitted.
@@ -235,10 +218,9 @@ pub fn find_oldest_open_phone_change(
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Open));
-    Ok(rows
-        .filter(claims::is_phone_change.eq(true))
+    rows.filter(claims::is_phone_change.eq(true))
         .select(diesel::dsl::min(claims::created_at))
-        .first(conn)?)
+        .first(conn)
 }
 
 /// Locks a claim until the transaction ends. Returns whether it is undecided.
@@ -267,8 +249,7 @@ pub fn decide(
 
 pub fn set_person(conn: &mut Connection, id: &ClaimId, person: &str) -> Result<()> {
     let change = (claims::person.eq(person), claims::version.eq(plus_one(claims::version)));
-    diesel::update(claims::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(claims::table.find(id)).set(change).run(conn)
 }
 
 /// Keeps the claim's data and its date of erasure.
@@ -279,8 +260,7 @@ pub fn withdraw_if_rejected(conn: &mut Connection, id: &ClaimId, now: Timestamp)
         claims::decided_at.eq(now),
         claims::reason.eq(None::<RejectionReason>),
     );
-    diesel::update(row).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(change).run(conn)
 }
 
 /// Takes back the decision on a claim.
@@ -292,8 +272,7 @@ pub fn reopen(conn: &mut Connection, id: &ClaimId) -> Result<()> {
         claims::reason.eq(None::<RejectionReason>),
         claims::erase_at.eq(None::<Timestamp>),
     );
-    diesel::update(claims::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(claims::table.find(id)).set(change).run(conn)
 }
 
 /// A community's confirmed claims, in the order of their confirmation.
@@ -301,28 +280,25 @@ pub fn list_confirmed(conn: &mut Connection, community: &CommunityId) -> Result<
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Confirmed));
-    Ok(rows.order((claims::decided_at, claims::id)).select(Claim::as_select()).load(conn)?)
+    rows.order((claims::decided_at, claims::id)).load(conn)
 }
 
 /// Returns the confirmed claims that refer to one of these versions of the roll.
 pub fn list_confirmed_in(conn: &mut Connection, versions: &[&RollId]) -> Result<Vec<Claim>> {
-    let mut confirmed = Vec::new();
-    for versions in versions.chunks(BATCH_SIZE) {
+    load_in_batches(versions, |versions| {
         let rows = claims::table
             .filter(claims::roll_id.eq_any(versions))
             .filter(claims::state.eq(ClaimStatus::Confirmed));
-        confirmed.extend(rows.select(Claim::as_select()).load::<Claim>(conn)?);
-    }
-    Ok(confirmed)
+        rows.load(conn)
+    })
 }
 
 /// Erases the personal data of a claim.
 pub fn erase(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let keys = (filed_claims::phone_key.eq(None::<&str>), filed_claims::holder.eq(None::<&str>));
-    diesel::update(filed_claims::table.find(id)).set(keys).execute(conn)?;
+    diesel::update(filed_claims::table.find(id)).set(keys).run(conn)?;
     let change = (claims::person.eq(None::<&str>), claims::erase_at.eq(None::<Timestamp>));
-    diesel::update(claims::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(claims::table.find(id)).set(change).run(conn)
 }
 
 /// Ids of a community's claims whose personal data must be erased by `cutoff`.
@@ -334,13 +310,12 @@ pub fn ids_due_for_erasure(
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::erase_at.le(cutoff));
-    Ok(rows.order(claims::erase_at).select(claims::id).load(conn)?)
+    rows.order(claims::erase_at).select(claims::id).load(conn)
 }
 
 /// Sets when a claim's personal data are erased.
 pub fn postpone_erasure(conn: &mut Connection, id: &ClaimId, until: Timestamp) -> Result<()> {
-    diesel::update(claims::table.find(id)).set(claims::erase_at.eq(until)).execute(conn)?;
-    Ok(())
+    diesel::update(claims::table.find(id)).set(claims::erase_at.eq(until)).run(conn)
 }
 
 /// Number of undecided claims of a community.
@@ -348,7 +323,7 @@ pub fn count_open_claims(conn: &mut Connection, community: &CommunityId) -> Resu
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Open));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 /// Ids and addresses (building, stairwell, room) of these claims. Skips claims of other
@@ -358,15 +333,11 @@ pub fn addresses(
     community: &CommunityId,
     ids: &[&ClaimId],
 ) -> Result<Vec<(ClaimId, String, String, String)>> {
-    let mut addresses = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows =
             claims::table.filter(claims::community_id.eq(community)).filter(claims::id.eq_any(ids));
-        addresses.extend(
-            rows.select((claims::id, claims::building, claims::stair, claims::room)).load(conn)?,
-        );
-    }
-    Ok(addresses)
+        rows.select((claims::id, claims::building, claims::stair, claims::room)).load(conn)
+    })
 }
 
 /// All claims of a unit, oldest first.
@@ -381,7 +352,7 @@ pub fn list_by_unit(
         .filter(claims::community_id.eq(community))
         .filter(claims::building.eq(building));
     let rows = rows.filter(claims::stair.eq(stair)).filter(claims::room.eq(room));
-    Ok(rows.order(claims::id).select(Claim::as_select()).load(conn)?)
+    rows.order(claims::id).load(conn)
 }
 
 /// Lists the claims for these units that are undecided, or were decided after `since`. The result
@@ -392,8 +363,7 @@ pub fn list_recent_in_units(
     units: &[UnitAddress],
     since: Timestamp,
 ) -> Result<Vec<ClaimId>> {
-    let mut found = Vec::new();
-    for units in units.chunks(BATCH_SIZE) {
+    load_in_batches(units, |units| {
         let distinct = |part: fn(&UnitAddress) -> &str| {
             Vec::from_iter(units.iter().map(part).collect::<BTreeSet<&str>>())
         };
@@ -404,9 +374,8 @@ pub fn list_recent_in_units(
             .filter(claims::room.eq_any(distinct(|unit| &unit.room)))
             .filter(claims::state.ne(ClaimStatus::Withdrawn))
             .filter(claims::decided_at.is_null().or(claims::decided_at.gt(since)));
-        found.extend(rows.select(claims::id).load::<ClaimId>(conn)?);
-    }
-    Ok(found)
+        rows.select(claims::id).load(conn)
+    })
 }
 
 /// Up to `limit` claims of a community with an id greater than `after`, ordered by id.
@@ -418,7 +387,7 @@ pub fn page(
 ) -> Result<Vec<Claim>> {
     let rows =
         claims::table.filter(claims::community_id.eq(community)).filter(claims::id.gt(after));
-    Ok(rows.order(claims::id).limit(limit).select(Claim::as_select()).load(conn)?)
+    rows.order(claims::id).limit(limit).load(conn)
 }
 
 /// Returns the size in bytes of each file attached to a community's undecided claims.
@@ -430,5 +399,5 @@ pub fn undecided_file_sizes(conn: &mut Connection, community: &CommunityId) -> R
     let rows = files::table
         .filter(files::owner_kind.eq(OwnerKind::Claim))
         .filter(files::owner_id.eq_any(open_ids));
-    Ok(rows.select(files::bytes).load(conn)?)
+    rows.select(files::bytes).load(conn)
 }

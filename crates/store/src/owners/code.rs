@@ -63,12 +63,11 @@ diesel::table! {
 }
 
 pub fn add(conn: &mut Connection, code: &OneTimeCode) -> Result<()> {
-    diesel::insert_into(codes::table).values(code).execute(conn)?;
-    Ok(())
+    diesel::insert_into(codes::table).values(code).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<OneTimeCode>> {
-    Ok(codes::table.find(id).select(OneTimeCode::as_select()).first(conn).optional()?)
+    codes::table.find(id).first_optional(conn)
 }
 
 /// Returns the ids of the unused, unexpired codes for the given `subject_digest`, newest first.
@@ -79,11 +78,10 @@ pub fn valid_ids(
 ) -> Result<Vec<String>> {
     let rows =
         codes::table.filter(dsl::subject_digest.eq(subject_digest)).filter(dsl::used_at.is_null());
-    Ok(rows
-        .filter(dsl::expires_at.gt(now))
+    rows.filter(dsl::expires_at.gt(now))
         .order((dsl::sent_at.desc(), dsl::id))
         .select(dsl::id)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Adds a second code, if there is none yet and the first code was sent before `cutoff`. Returns
@@ -99,7 +97,7 @@ pub fn add_second_code(
         dsl::codes.find(id).filter(dsl::again_digest.is_null()).filter(dsl::sent_at.le(cutoff));
     let row = row.filter(dsl::used_at.is_null()).filter(dsl::expires_at.gt(now));
     let change = (dsl::again_digest.eq(digest), dsl::sent_at.eq(now));
-    Ok(diesel::update(row).set(change).returning(dsl::expires_at).get_result(conn).optional()?)
+    diesel::update(row).set(change).returning(dsl::expires_at).get_optional(conn)
 }
 
 /// Increments the attempt counter before the entered code is checked. Returns `None` if no attempts
@@ -115,7 +113,7 @@ pub fn increment_attempts(
     let update = diesel::update(row)
         .set(dsl::attempts.eq(plus_one(dsl::attempts)))
         .returning(codes::all_columns);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Marks a code as used. If calls run concurrently, only one returns true.
@@ -125,8 +123,7 @@ pub fn mark_used(conn: &mut Connection, id: &str, now: Timestamp) -> Result<bool
 }
 
 pub fn delete_expired(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
-    diesel::delete(dsl::codes.filter(dsl::expires_at.lt(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(dsl::codes.filter(dsl::expires_at.lt(cutoff))).run(conn)
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -169,11 +166,9 @@ pub fn consume_rate_limit(
         return Ok(None);
     }
 
-    let counter = limits::code_limits
-        .find(key)
-        .select((limits::began_at, limits::sent, limits::last_at))
-        .first(conn);
-    let counter: Option<(Timestamp, i64, Timestamp)> = counter.optional()?;
+    let counter =
+        limits::code_limits.find(key).select((limits::began_at, limits::sent, limits::last_at));
+    let counter: Option<(Timestamp, i64, Timestamp)> = counter.first_optional(conn)?;
     let Some((began_at, sent, last)) = counter else {
         let first = (
             limits::key.eq(key),
@@ -181,7 +176,7 @@ pub fn consume_rate_limit(
             limits::sent.eq(1),
             limits::last_at.eq(now),
         );
-        diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
+        diesel::insert_into(limits::code_limits).values(first).run(conn)?;
         return Ok(None);
     };
 
@@ -203,7 +198,7 @@ pub fn find_rate_limit_end(
 ) -> Result<Option<Timestamp>> {
     let row =
         limits::code_limits.find(key).filter(limits::sent.ge(limit.max)).select(limits::began_at);
-    let began_at: Option<Timestamp> = row.first(conn).optional()?;
+    let began_at: Option<Timestamp> = row.first_optional(conn)?;
     Ok(began_at.map(|began_at| began_at + limit.period).filter(|end| *end > now))
 }
 
@@ -222,7 +217,7 @@ pub struct PhoneCodeCounter {
 /// The counter of the phone with this keyed digest.
 pub fn find_phone_counter(conn: &mut Connection, key: &str) -> Result<Option<PhoneCodeCounter>> {
     let row = limits::code_limits.find(key).select((limits::sent, limits::last_at, limits::turns));
-    Ok(row.first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Reserves a phone's next send time. Fails if the row changed since `previous` was read; the
@@ -239,7 +234,7 @@ pub fn reserve_slot(
     let Some(previous) = previous else {
         let (began_at, last_at, slots) = times;
         let first = (limits::key.eq(key), limits::sent.eq(1), began_at, last_at, slots);
-        diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
+        diesel::insert_into(limits::code_limits).values(first).run(conn)?;
         return Ok(());
     };
 
@@ -255,16 +250,14 @@ pub fn reserve_slot(
 
 /// Deletes the counters whose period began before `cutoff`.
 pub fn delete_old_counters(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
-    diesel::delete(limits::code_limits.filter(limits::began_at.lt(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(limits::code_limits.filter(limits::began_at.lt(cutoff))).run(conn)
 }
 
 /// Restarts the periods that began before the clock was put back, which would otherwise last until
 /// the wrong date. A refused request cannot do this, because its transaction is rolled back.
 pub fn restart_future_periods(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = limits::code_limits.filter(limits::began_at.gt(latest_credible(now)));
-    diesel::update(rows).set(limits::began_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(limits::began_at.eq(now)).run(conn)
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use crate::base::prelude::*;
 use crate::ids::{ClaimId, CommunityId, PollId, SlipId};
 use crate::owners::claim::{ClaimStatus, RejectionReason};
 use crate::owners::identity_check::{self, CheckRow, identity_checks};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, plus_one, table};
 
 column_enum! {
     /// How an owner wants to prove who she is.
@@ -50,19 +50,17 @@ table! {
 diesel::allow_tables_to_appear_in_same_query!(identity_checks, enrolments);
 
 pub fn get(conn: &mut Connection, id: &ClaimId) -> Result<Enrolment> {
-    Ok(enrolments::table.find(id).select(Enrolment::as_select()).first(conn)?)
+    enrolments::table.find(id).select(Enrolment::as_select()).first(conn)
 }
 
 /// Lists those of these claims that enrol a phone.
 pub fn list_with_way(conn: &mut Connection, ids: &[&ClaimId]) -> Result<Vec<Enrolment>> {
-    let mut found = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows = enrolments::table
             .filter(enrolments::id.eq_any(ids))
             .filter(enrolments::way.is_not_null());
-        found.extend(rows.select(Enrolment::as_select()).load::<Enrolment>(conn)?);
-    }
-    Ok(found)
+        rows.select(Enrolment::as_select()).load(conn)
+    })
 }
 
 /// Lists the undecided claims, and the registrations that were decided after `since` or have a photo.
@@ -77,7 +75,7 @@ pub fn list_recent(
         .filter(enrolments::community_id.eq(community))
         .filter(enrolments::state.ne(ClaimStatus::Withdrawn))
         .filter(enrolments::decided_at.is_null().or(is_recent));
-    Ok(rows.select(Enrolment::as_select()).load(conn)?)
+    rows.select(Enrolment::as_select()).load(conn)
 }
 
 /// Lists the registrations of all communities that began before `cutoff` and are still undecided.
@@ -87,7 +85,7 @@ pub fn list_abandoned(conn: &mut Connection, cutoff: Timestamp) -> Result<Vec<Cl
         .filter(enrolments::created_at.lt(cutoff))
         .filter(enrolments::way.is_not_null())
         .filter(enrolments::sent_at.is_null().or(enrolments::sent_at.lt(cutoff)));
-    Ok(rows.select(enrolments::id).load(conn)?)
+    rows.select(enrolments::id).load(conn)
 }
 
 /// Counts the registrations that were waiting for review at this time.
@@ -97,7 +95,7 @@ pub fn count_waiting(conn: &mut Connection, community: &CommunityId, at: Timesta
         .filter(enrolments::way.is_not_null())
         .filter(enrolments::sent_at.le(at))
         .filter(enrolments::decided_at.is_null().or(enrolments::decided_at.gt(at)));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 /// A registration that lacks an approval, although it is confirmed or needs no review.
@@ -176,17 +174,15 @@ pub fn count_decided(
         .filter(enrolments::way.is_not_null())
         .filter(enrolments::decided_at.gt(from))
         .filter(enrolments::decided_at.le(until));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 pub fn set_way(conn: &mut Connection, id: &ClaimId, way: Way) -> Result<()> {
-    diesel::update(enrolments::table.find(id)).set(enrolments::way.eq(way)).execute(conn)?;
-    Ok(())
+    diesel::update(enrolments::table.find(id)).set(enrolments::way.eq(way)).run(conn)
 }
 
 pub fn set_sent_at(conn: &mut Connection, id: &ClaimId, at: Option<Timestamp>) -> Result<()> {
-    diesel::update(enrolments::table.find(id)).set(enrolments::sent_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(enrolments::table.find(id)).set(enrolments::sent_at.eq(at)).run(conn)
 }
 
 pub fn set_late_rejection(
@@ -195,8 +191,7 @@ pub fn set_late_rejection(
     reason: Option<RejectionReason>,
 ) -> Result<()> {
     let change = enrolments::late_rejection.eq(reason);
-    diesel::update(enrolments::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(enrolments::table.find(id)).set(change).run(conn)
 }
 
 /// Counts an attempt at the handwritten code before it is checked. Returns whether it is allowed.
@@ -209,14 +204,12 @@ pub fn count_attempt(conn: &mut Connection, id: &ClaimId, max: i64) -> Result<bo
 /// Records a move to another phone, and forgets the attempts that led to it.
 pub fn record_move(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let change = (enrolments::moves.eq(plus_one(enrolments::moves)), enrolments::wrong_codes.eq(0));
-    diesel::update(enrolments::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(enrolments::table.find(id)).set(change).run(conn)
 }
 
 pub fn set_photo_erasure(conn: &mut Connection, id: &ClaimId, at: Option<Timestamp>) -> Result<()> {
     let change = enrolments::photo_erase_at.eq(at);
-    diesel::update(enrolments::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(enrolments::table.find(id)).set(change).run(conn)
 }
 
 /// Lists the registrations whose photos are due for erasure, unless a poll still needs them.
@@ -228,7 +221,7 @@ pub fn list_old_photos(
     let rows = enrolments::table
         .filter(enrolments::community_id.eq(community))
         .filter(enrolments::photo_erase_at.le(now));
-    Ok(rows.select(enrolments::id).load(conn)?)
+    rows.select(enrolments::id).load(conn)
 }
 
 table! {
@@ -251,7 +244,7 @@ table! {
 pub fn save_opened_ballot(conn: &mut Connection, ballot: &OpenedBallot) -> Result<bool> {
     let key = (&ballot.claim_id, &ballot.poll_id, ballot.number, ballot.link);
     let is_new = diesel::delete(opened_ballots::table.find(key)).execute(conn)? == 0;
-    diesel::insert_into(opened_ballots::table).values(ballot).execute(conn)?;
+    diesel::insert_into(opened_ballots::table).values(ballot).run(conn)?;
     Ok(is_new)
 }
 
@@ -263,17 +256,15 @@ pub fn find_by_serial(
     let row = opened_ballots::table
         .filter(opened_ballots::poll_id.eq(poll))
         .filter(opened_ballots::serial_digest.eq(digest));
-    Ok(row.select(OpenedBallot::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 pub fn list_opened_ballots(
     conn: &mut Connection,
     claims: &[&ClaimId],
 ) -> Result<Vec<OpenedBallot>> {
-    let mut found = Vec::new();
-    for claims in claims.chunks(BATCH_SIZE) {
+    load_in_batches(claims, |claims| {
         let rows = opened_ballots::table.filter(opened_ballots::claim_id.eq_any(claims));
-        found.extend(rows.select(OpenedBallot::as_select()).load::<OpenedBallot>(conn)?);
-    }
-    Ok(found)
+        rows.load(conn)
+    })
 }

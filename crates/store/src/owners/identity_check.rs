@@ -6,7 +6,7 @@ use crate::ids::{
 };
 use crate::upkeep::erasure::erasure_holds;
 use crate::voting::cast_session::cast_sessions;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, plus_one, table};
 use yepiao_election::channels::approval::Method;
 
 column_enum! {
@@ -61,8 +61,7 @@ diesel::table! {
 diesel::allow_tables_to_appear_in_same_query!(identity_checks, erasure_holds);
 
 pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
-    diesel::insert_into(identity_checks::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(identity_checks::table).values(row).run(conn)
 }
 
 pub fn by_id(
@@ -71,7 +70,7 @@ pub fn by_id(
     id: &IdentityCheckId,
 ) -> Result<Option<CheckRow>> {
     let row = identity_checks::table.find(id).filter(identity_checks::community_id.eq(community));
-    Ok(row.select(CheckRow::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Lists the checks with a number below `before`, newest first.
@@ -85,7 +84,7 @@ pub fn page(
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::number.lt(before))
         .order(identity_checks::number.desc());
-    Ok(rows.limit(limit).select(CheckRow::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 /// Lists an owner's checks, newest first.
@@ -99,7 +98,7 @@ pub fn list_by_holder(
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::holder.eq(holder))
         .order(identity_checks::number.desc());
-    Ok(rows.limit(limit).select(CheckRow::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 /// Lists the checks of these owners that nobody has ended, including expired ones.
@@ -108,24 +107,21 @@ pub fn list_current(
     community: &CommunityId,
     holders: &[OwnerId],
 ) -> Result<Vec<CheckRow>> {
-    let mut found = Vec::new();
-    for holders in holders.chunks(BATCH_SIZE) {
+    load_in_batches(holders, |holders| {
         let rows = identity_checks::table
             .filter(identity_checks::community_id.eq(community))
             .filter(identity_checks::holder.eq_any(holders))
             .filter(identity_checks::ended.is_null());
-        found.extend(rows.select(CheckRow::as_select()).load::<CheckRow>(conn)?);
-    }
-    Ok(found)
+        rows.load(conn)
+    })
 }
 
 /// Lists the checks of these registrations, newest first.
 pub fn list_by_claims(conn: &mut Connection, claims: &[&ClaimId]) -> Result<Vec<CheckRow>> {
-    let mut found: Vec<CheckRow> = Vec::new();
-    for claims in claims.chunks(BATCH_SIZE) {
+    let mut found: Vec<CheckRow> = load_in_batches(claims, |claims| {
         let rows = identity_checks::table.filter(identity_checks::claim_id.eq_any(claims));
-        found.extend(rows.select(CheckRow::as_select()).load::<CheckRow>(conn)?);
-    }
+        rows.load(conn)
+    })?;
 
     found.sort_by_key(|row| std::cmp::Reverse(row.number));
     Ok(found)
@@ -134,17 +130,15 @@ pub fn list_by_claims(conn: &mut Connection, claims: &[&ClaimId]) -> Result<Vec<
 /// Makes a check count for a registration, unless it already has one.
 pub fn set_claim(conn: &mut Connection, id: &IdentityCheckId, claim: &ClaimId) -> Result<()> {
     let row = identity_checks::table.find(id).filter(identity_checks::claim_id.is_null());
-    diesel::update(row).set(identity_checks::claim_id.eq(claim)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(identity_checks::claim_id.eq(claim)).run(conn)
 }
 
 /// Records that a check's registration has moved, and ends the old phone's voting sessions.
 pub fn record_move(conn: &mut Connection, id: &IdentityCheckId) -> Result<()> {
     diesel::update(identity_checks::table.find(id))
         .set(identity_checks::moves.eq(plus_one(identity_checks::moves)))
-        .execute(conn)?;
-    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq(id))).execute(conn)?;
-    Ok(())
+        .run(conn)?;
+    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq(id))).run(conn)
 }
 
 /// Lists the ids of the checks that a witness has made after `since`.
@@ -158,7 +152,7 @@ pub fn list_ids_by_witness(
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::checked_at.gt(since))
         .filter(identity_checks::witness_id.eq(witness));
-    Ok(rows.select(identity_checks::id).load(conn)?)
+    rows.select(identity_checks::id).load(conn)
 }
 
 /// Lists each witness's oldest and newest check among those made after `since` and not ended.
@@ -183,7 +177,7 @@ pub fn list_first_and_last(
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::number.eq_any(numbers));
-    Ok(rows.select(CheckRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Counts the checks made in a period, including ended ones, from the first and last number.
@@ -203,7 +197,7 @@ pub fn count_between(
     let oldest_first = (identity_checks::checked_at, identity_checks::number);
     let newest_first = (identity_checks::checked_at.desc(), identity_checks::number.desc());
 
-    let first: Option<i64> = numbers().order(oldest_first).first(conn).optional()?;
+    let first: Option<i64> = numbers().order(oldest_first).first_optional(conn)?;
     let Some(first) = first else { return Ok(0) };
     let last: i64 = numbers().order(newest_first).first(conn)?;
     Ok(last.saturating_sub(first).saturating_add(1))
@@ -227,12 +221,11 @@ pub fn end(
 
     // A session that rests on two approvals of a registration refers to only one of them.
     let row = identity_checks::table.find(id).select(identity_checks::claim_id);
-    let claim: Option<ClaimId> = row.first::<Option<ClaimId>>(conn).optional()?.flatten();
+    let claim: Option<ClaimId> = row.first_optional::<Option<ClaimId>>(conn)?.flatten();
     let mut ids = vec![id.clone()];
     ids.extend(list_by_claims(conn, &Vec::from_iter(&claim))?.into_iter().map(|row| row.id));
 
-    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq_any(ids)))
-        .execute(conn)?;
+    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq_any(ids))).run(conn)?;
     Ok(changed_rows == 1)
 }
 
@@ -251,7 +244,7 @@ pub fn attach_session(
 
     diesel::update(cast_sessions::table.find(session))
         .set(cast_sessions::check_id.eq(id))
-        .execute(conn)?;
+        .run(conn)?;
     Ok(true)
 }
 
@@ -266,8 +259,7 @@ pub fn delete_older(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     let rows = identity_checks::table
         .filter(identity_checks::checked_at.lt(cutoff))
         .filter(identity_checks::community_id.ne_all(on_hold));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }
 
 /// Lists the witnesses of a community's checks that have not been ended.
@@ -275,5 +267,5 @@ pub fn list_witness_ids(conn: &mut Connection, community: &CommunityId) -> Resul
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::ended.is_null());
-    Ok(rows.select(identity_checks::witness_id).distinct().load(conn)?)
+    rows.select(identity_checks::witness_id).distinct().load(conn)
 }

@@ -11,8 +11,8 @@ use self::messages::dsl;
 use crate::base::prelude::*;
 use crate::ids::{CommunityId, MessageId};
 use crate::{
-    BATCH_SIZE, Connection, Result, TextEnum, Timestamp, column_enum, insert_many, table,
-    text_column,
+    BATCH_SIZE, Connection, Result, TextEnum, Timestamp, column_enum, insert_many, load_in_batches,
+    table, text_column,
 };
 
 column_enum! {
@@ -152,7 +152,7 @@ pub fn add(conn: &mut Connection, messages: &[Message]) -> Result<()> {
 }
 
 pub fn by_id(conn: &mut Connection, id: &MessageId) -> Result<Option<Message>> {
-    Ok(messages::table.find(id).select(Message::as_select()).first(conn).optional()?)
+    messages::table.find(id).first_optional(conn)
 }
 
 /// Returns the ids of up to `limit` due messages with the given topics and urgency, most overdue
@@ -179,7 +179,7 @@ pub fn due_ids(
         .filter(dsl::at.le(now))
         .filter(dsl::expires_at.gt(now))
         .filter(dsl::kind.eq_any(topics));
-    Ok(rows.order((dsl::at, dsl::id)).limit(limit).select(dsl::id).load(conn)?)
+    rows.order((dsl::at, dsl::id)).limit(limit).select(dsl::id).load(conn)
 }
 
 /// Reschedules to `at` the non-urgent messages that are due by `latest`. Messages that have failed
@@ -188,8 +188,7 @@ pub fn bring_forward(conn: &mut Connection, at: Timestamp, latest: Timestamp) ->
     let rows =
         dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(false));
     let rows = rows.filter(dsl::at.gt(at)).filter(dsl::at.le(latest)).filter(dsl::failures.eq(0));
-    diesel::update(rows).set(dsl::at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(dsl::at.eq(at)).run(conn)
 }
 
 /// Claims a due message for a send attempt. If calls run concurrently, only one gets the message.
@@ -212,7 +211,7 @@ pub fn claim(
     let update = diesel::update(row)
         .set((dsl::state.eq(MessageStatus::Sending), dsl::at.eq(now), dsl::attempt.eq(attempt)))
         .returning(messages::all_columns);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Returns the message id and attempt id of up to `limit` attempts that began before `cutoff` and
@@ -227,7 +226,7 @@ pub fn list_abandoned_attempts(
         .filter(dsl::at.le(cutoff))
         .order(dsl::at)
         .limit(limit);
-    Ok(rows.select((dsl::id, dsl::attempt)).load(conn)?)
+    rows.select((dsl::id, dsl::attempt)).load(conn)
 }
 
 /// Ends a send attempt and stores the new state, unless the row changed since `old` was read.
@@ -259,8 +258,7 @@ pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result
 
 /// Notes that the attempt that began at `since` may have been accepted.
 pub fn mark_unsure(conn: &mut Connection, id: &MessageId, since: Timestamp) -> Result<()> {
-    diesel::update(dsl::messages.find(id)).set(dsl::unsure_since.eq(since)).execute(conn)?;
-    Ok(())
+    diesel::update(dsl::messages.find(id)).set(dsl::unsure_since.eq(since)).run(conn)
 }
 
 /// Marks expired waiting messages as failed. Returns their number.
@@ -275,19 +273,17 @@ pub fn mark_expired_as_failed(conn: &mut Connection, now: Timestamp) -> Result<u
         dsl::phone.eq(null_text),
         dsl::parameters.eq(null_text),
     );
-    Ok(diesel::update(rows).set(change).execute(conn)?)
+    diesel::update(rows).set(change).execute(conn)
 }
 
 /// Takes message ids and returns those of the messages that failed.
 pub fn failed_ids(conn: &mut Connection, ids: &[&MessageId]) -> Result<Vec<MessageId>> {
-    let mut failed = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows = dsl::messages
             .filter(dsl::id.eq_any(ids.iter().copied()))
             .filter(dsl::state.concat("").eq(MessageStatus::Failed));
-        failed.extend(rows.select(dsl::id).load::<MessageId>(conn)?);
-    }
-    Ok(failed)
+        rows.select(dsl::id).load(conn)
+    })
 }
 
 /// Sets the expiry time of unsent messages to `now`. The next cleanup marks them as failed.
@@ -298,7 +294,7 @@ pub fn cancel(conn: &mut Connection, ids: &[&MessageId], now: Timestamp) -> Resu
             .filter(dsl::expires_at.gt(now));
         let rows = rows
             .filter(dsl::state.concat("").eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
-        diesel::update(rows).set(dsl::expires_at.eq(now)).execute(conn)?;
+        diesel::update(rows).set(dsl::expires_at.eq(now)).run(conn)?;
     }
     Ok(())
 }
@@ -307,17 +303,15 @@ pub fn cancel(conn: &mut Connection, ids: &[&MessageId], now: Timestamp) -> Resu
 pub fn needs_cleanup(conn: &mut Connection, now: Timestamp, cutoff: Timestamp) -> Result<bool> {
     let is_expired = dsl::state.eq(MessageStatus::Waiting).and(dsl::expires_at.le(now));
     let is_abandoned = dsl::state.eq(MessageStatus::Sending).and(dsl::at.le(cutoff));
-    let row =
-        dsl::messages.filter(is_expired.or(is_abandoned)).select(dsl::id).first::<String>(conn);
-    Ok(row.optional()?.is_some())
+    let row = dsl::messages.filter(is_expired.or(is_abandoned)).select(dsl::id);
+    Ok(row.first_optional::<String>(conn)?.is_some())
 }
 
 /// Deletes urgent messages queued before `cutoff`. They only concern one-time codes, so there is no
 /// need to keep them.
 pub fn delete_old_urgent(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     let rows = dsl::messages.filter(dsl::urgent.eq(true)).filter(dsl::created_at.lt(cutoff));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }
 
 /// The number of messages that are waiting or being sent, and the due time of the most overdue one.
@@ -337,29 +331,27 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<Message>> {
     let rows = messages::table.filter(dsl::community_id.eq(community)).filter(dsl::id.gt(after));
-    Ok(rows
-        .filter(dsl::unlisted.eq(false))
+    rows.filter(dsl::unlisted.eq(false))
         .filter(dsl::kind.ne(Topic::HIDDEN_FROM_STAFF))
         .order(dsl::id)
         .limit(limit)
-        .select(Message::as_select())
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Counts the rows across all pages of [`page`].
 pub fn count_listed(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
-    Ok(messages::table
+    messages::table
         .filter(dsl::community_id.eq(community))
         .filter(dsl::unlisted.eq(false))
         .filter(dsl::kind.ne(Topic::HIDDEN_FROM_STAFF))
         .count()
-        .get_result(conn)?)
+        .get_result(conn)
 }
 
 /// When the oldest waiting message was queued.
 pub fn oldest_waiting(conn: &mut Connection) -> Result<Option<Timestamp>> {
-    Ok(dsl::messages
+    dsl::messages
         .filter(dsl::state.eq(MessageStatus::Waiting))
         .select(diesel::dsl::min(dsl::created_at))
-        .first(conn)?)
+        .first(conn)
 }

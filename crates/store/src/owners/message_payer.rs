@@ -31,16 +31,14 @@ pub fn set(
 ) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = message_payers::table.filter(dsl::id.eq_any(ids.iter().copied()));
-        diesel::update(rows)
-            .set((dsl::payer_id.eq(community), dsl::share.eq(share)))
-            .execute(conn)?;
+        diesel::update(rows).set((dsl::payer_id.eq(community), dsl::share.eq(share))).run(conn)?;
     }
     Ok(())
 }
 
 /// The community and the share that pay for a message.
 pub fn find(conn: &mut Connection, id: &MessageId) -> Result<(CommunityId, Share)> {
-    Ok(message_payers::table.find(id).select((dsl::payer_id, dsl::share)).first(conn)?)
+    message_payers::table.find(id).select((dsl::payer_id, dsl::share)).first(conn)
 }
 
 /// Whether one of these shares has a message that is being sent, or is due by `due_by`.
@@ -50,7 +48,7 @@ pub fn has_due(conn: &mut Connection, shares: &[Share], due_by: Timestamp) -> Re
         .filter(dsl::urgent.eq_any([true, false]))
         .filter(dsl::at.le(due_by))
         .filter(dsl::share.eq_any(shares.iter().copied()));
-    Ok(rows.select(dsl::id).first::<MessageId>(conn).optional()?.is_some())
+    Ok(rows.select(dsl::id).first_optional::<MessageId>(conn)?.is_some())
 }
 
 /// Counts a share's unexpired messages in the given states, for one community or for all. Queued

@@ -21,12 +21,11 @@ table! {
 
 pub fn find(conn: &mut Connection, community: &CommunityId) -> Result<Option<OfficialTotals>> {
     let row = official_totals::table.find(community);
-    Ok(row.select(OfficialTotals::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Replaces the community's figures. The caller must have locked the community.
 pub fn save(conn: &mut Connection, totals: &OfficialTotals) -> Result<()> {
-    diesel::delete(official_totals::table.find(&totals.community_id)).execute(conn)?;
-    diesel::insert_into(official_totals::table).values(totals).execute(conn)?;
-    Ok(())
+    diesel::delete(official_totals::table.find(&totals.community_id)).run(conn)?;
+    diesel::insert_into(official_totals::table).values(totals).run(conn)
 }

@@ -35,12 +35,11 @@ pub fn add(
         raisers::kind.eq(kind),
         raisers::digest.eq(digest),
     );
-    diesel::insert_into(raisers::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(raisers::table).values(row).run(conn)
 }
 
 pub fn find_digest(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    Ok(raisers::table.find(id).select(raisers::digest).first(conn).optional()?)
+    raisers::table.find(id).select(raisers::digest).first_optional(conn)
 }
 
 /// The ids of the newest statements of this kind with this digest.
@@ -55,10 +54,9 @@ pub fn list_ids(
         .filter(raisers::community_id.eq(community))
         .filter(raisers::digest.eq(digest));
     let rows = rows.filter(raisers::kind.eq(kind)).order(raisers::statement_id.desc());
-    Ok(rows.limit(limit).select(raisers::statement_id).load(conn)?)
+    rows.limit(limit).select(raisers::statement_id).load(conn)
 }
 
 pub fn delete(conn: &mut Connection, id: &str) -> Result<()> {
-    diesel::delete(raisers::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(raisers::table.find(id)).run(conn)
 }

@@ -4,7 +4,7 @@ use yepiao_election::roll::Counting;
 
 use crate::base::prelude::*;
 use crate::ids::{AccountId, CommunityId, RollId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, table};
 
 column_enum! {
     /// How a version of the roll was made.
@@ -79,8 +79,7 @@ diesel::table! {
 /// Inserts a version. Returns `StoreError::Duplicate` if another transaction has just inserted one
 /// with this number.
 pub fn add(conn: &mut Connection, version: &Version) -> Result<()> {
-    diesel::insert_into(rolls::table).values(version).execute(conn)?;
-    Ok(())
+    diesel::insert_into(rolls::table).values(version).run(conn)
 }
 
 /// Makes a version visible once all its units are written. Returns false if it no longer exists.
@@ -98,14 +97,12 @@ pub fn save_digests(
 ) -> Result<()> {
     let row = rolls::table.find(id).filter(rolls::digest.is_null());
     let digests = (rolls::digest.eq(digest), rolls::masked_digest.eq(masked_digest));
-    diesel::update(row).set(digests).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(digests).run(conn)
 }
 
 /// Records that a client made this version by syncing a flat or importing with an API token.
 pub fn mark_synced(conn: &mut Connection, id: &RollId) -> Result<()> {
-    diesel::update(roll_syncs::table.find(id)).set(roll_syncs::is_synced.eq(true)).execute(conn)?;
-    Ok(())
+    diesel::update(roll_syncs::table.find(id)).set(roll_syncs::is_synced.eq(true)).run(conn)
 }
 
 /// Returns the versions with these numbers, except those marked by [`mark_synced`].
@@ -114,14 +111,13 @@ pub fn list_unsynced(
     community: &CommunityId,
     numbers: &[i64],
 ) -> Result<Vec<Version>> {
-    let mut ids: Vec<RollId> = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
+    let ids: Vec<RollId> = load_in_batches(numbers, |numbers| {
         let rows = roll_syncs::table
             .filter(roll_syncs::community_id.eq(community))
             .filter(roll_syncs::number.eq_any(numbers))
             .filter(roll_syncs::is_synced.eq(false));
-        ids.extend(rows.select(roll_syncs::id).load::<RollId>(conn)?);
-    }
+        rows.select(roll_syncs::id).load(conn)
+    })?;
     by_ids(conn, &ids.iter().collect::<Vec<_>>())
 }
 
@@ -135,19 +131,18 @@ pub fn record_heartbeat(conn: &mut Connection, id: &RollId, now: Timestamp) -> R
 pub fn is_being_written(conn: &mut Connection, community: &CommunityId) -> Result<bool> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete.eq(false));
-    Ok(diesel::select(diesel::dsl::exists(rows)).get_result(conn)?)
+    diesel::select(diesel::dsl::exists(rows)).get_result(conn)
 }
 
 /// Finds an incomplete version that was last written to before `since`.
 pub fn find_abandoned_version(conn: &mut Connection, since: Timestamp) -> Result<Option<Version>> {
     let rows = rolls::table.filter(rolls::complete.eq(false)).filter(rolls::made_at.lt(since));
-    Ok(rows.select(Version::as_select()).first(conn).optional()?)
+    rows.select(Version::as_select()).first_optional(conn)
 }
 
 /// Deletes an incomplete version. Its units must be deleted first.
 pub fn remove(conn: &mut Connection, id: &RollId) -> Result<()> {
-    diesel::delete(rolls::table.find(id).filter(rolls::complete.eq(false))).execute(conn)?;
-    Ok(())
+    diesel::delete(rolls::table.find(id).filter(rolls::complete.eq(false))).run(conn)
 }
 
 /// The number of the newest version; 0 if there is none.
@@ -163,16 +158,14 @@ pub fn by_id(
 ) -> Result<Option<Version>> {
     let rows =
         rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
-    Ok(rows.select(Version::as_select()).first(conn).optional()?)
+    rows.select(Version::as_select()).first_optional(conn)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&RollId]) -> Result<Vec<Version>> {
-    let mut versions = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows = rolls::table.filter(rolls::id.eq_any(ids)).filter(rolls::complete);
-        versions.extend(rows.select(Version::as_select()).load(conn)?);
-    }
-    Ok(versions)
+        rows.select(Version::as_select()).load(conn)
+    })
 }
 
 pub fn by_number(
@@ -183,7 +176,7 @@ pub fn by_number(
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
     let rows = rows.filter(rolls::complete);
-    Ok(rows.select(Version::as_select()).first(conn).optional()?)
+    rows.select(Version::as_select()).first_optional(conn)
 }
 
 /// Returns up to `limit` versions with a number less than `before_number`, newest first.
@@ -197,13 +190,12 @@ pub fn page(
         .filter(rolls::community_id.eq(community))
         .filter(rolls::number.lt(before_number));
     let rows = rows.filter(rolls::complete);
-    Ok(rows.order(rolls::number.desc()).limit(limit).select(Version::as_select()).load(conn)?)
+    rows.order(rolls::number.desc()).limit(limit).select(Version::as_select()).load(conn)
 }
 
 /// Erases the amendment reason of a version.
 pub fn erase_reason(conn: &mut Connection, id: &RollId) -> Result<()> {
-    diesel::update(rolls::table.find(id)).set(rolls::reason.eq(None::<String>)).execute(conn)?;
-    Ok(())
+    diesel::update(rolls::table.find(id)).set(rolls::reason.eq(None::<String>)).run(conn)
 }
 
 /// The newest version that was made before `before`.
@@ -216,5 +208,5 @@ pub fn find_latest_before(
         .filter(rolls::community_id.eq(community))
         .filter(rolls::made_at.lt(before))
         .filter(rolls::complete);
-    Ok(rows.order(rolls::number.desc()).select(Version::as_select()).first(conn).optional()?)
+    rows.order(rolls::number.desc()).select(Version::as_select()).first_optional(conn)
 }

@@ -33,7 +33,7 @@ pub fn add(conn: &mut Connection, contacts: &[Contact]) -> Result<()> {
 
 pub fn delete(conn: &mut Connection, ids: &[String]) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
-        diesel::delete(roll_contacts::table.filter(roll_contacts::id.eq_any(ids))).execute(conn)?;
+        diesel::delete(roll_contacts::table.filter(roll_contacts::id.eq_any(ids))).run(conn)?;
     }
     Ok(())
 }
@@ -47,8 +47,7 @@ pub fn increment_number_version(
         return Ok(());
     };
     let next = roll_contacts::number_version.eq(number_version.saturating_add(1));
-    diesel::update(roll_contacts::table.find(&id)).set(next).execute(conn)?;
-    Ok(())
+    diesel::update(roll_contacts::table.find(&id)).set(next).run(conn)
 }
 
 /// The phone numbers of one right holder.
@@ -60,7 +59,7 @@ pub fn find(
     let rows = roll_contacts::table
         .filter(roll_contacts::community_id.eq(community))
         .filter(roll_contacts::holder.eq(holder));
-    Ok(rows.select(Contact::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// Returns the phone numbers of the given right holders.
@@ -70,16 +69,13 @@ pub fn list_by_holders(
     holders: &[OwnerId],
 ) -> Result<Vec<Contact>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
-    Ok(rows
-        .filter(roll_contacts::holder.eq_any(holders))
-        .select(Contact::as_select())
-        .load(conn)?)
+    rows.filter(roll_contacts::holder.eq_any(holders)).load(conn)
 }
 
 /// The id and right holder of each contact of a community.
 pub fn holders(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(String, OwnerId)>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
-    Ok(rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)?)
+    rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)
 }
 
 /// Returns the right holders whose SMS number changed at or after `since`, with the time of the
@@ -91,7 +87,6 @@ pub fn list_changed_since(
 ) -> Result<Vec<(OwnerId, Timestamp)>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
     let rows = rows.filter(roll_contacts::number_changed_at.ge(since));
-    Ok(rows
-        .select((roll_contacts::holder, roll_contacts::number_changed_at.assume_not_null()))
-        .load(conn)?)
+    rows.select((roll_contacts::holder, roll_contacts::number_changed_at.assume_not_null()))
+        .load(conn)
 }

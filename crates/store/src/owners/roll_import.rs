@@ -58,8 +58,7 @@ diesel::table! {
 }
 
 pub fn add(conn: &mut Connection, import: &Import) -> Result<()> {
-    diesel::insert_into(roll_imports::table).values(import).execute(conn)?;
-    Ok(())
+    diesel::insert_into(roll_imports::table).values(import).run(conn)
 }
 
 pub fn by_id(
@@ -68,12 +67,12 @@ pub fn by_id(
     id: &ImportId,
 ) -> Result<Option<Import>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
-    Ok(rows.select(Import::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// The newest version of the roll when the import was started.
 pub fn base_version_id(conn: &mut Connection, id: &ImportId) -> Result<Option<RollId>> {
-    Ok(roll_imports::table.find(id).select(roll_imports::base_id).first(conn)?)
+    roll_imports::table.find(id).select(roll_imports::base_id).first(conn)
 }
 
 pub fn state_and_version(
@@ -82,7 +81,7 @@ pub fn state_and_version(
     id: &ImportId,
 ) -> Result<Option<(ImportStatus, i64)>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
-    Ok(rows.select((roll_imports::state, roll_imports::version)).first(conn).optional()?)
+    rows.select((roll_imports::state, roll_imports::version)).first_optional(conn)
 }
 
 /// Returns a page of imports with an id greater than `after`, oldest first.
@@ -95,14 +94,14 @@ pub fn page(
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::id.gt(after));
-    Ok(rows.order(roll_imports::id).limit(limit).select(ImportSummary::as_select()).load(conn)?)
+    rows.order(roll_imports::id).limit(limit).select(ImportSummary::as_select()).load(conn)
 }
 
 pub fn open_ids(conn: &mut Connection, community: &CommunityId) -> Result<Vec<ImportId>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.order(roll_imports::id).select(roll_imports::id).load(conn)?)
+    rows.order(roll_imports::id).select(roll_imports::id).load(conn)
 }
 
 /// Returns the ids of the open imports that were started before `cutoff`.
@@ -114,11 +113,10 @@ pub fn stale_ids(
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows
-        .filter(roll_imports::begun_at.lt(cutoff))
+    rows.filter(roll_imports::begun_at.lt(cutoff))
         .order(roll_imports::id)
         .select(roll_imports::id)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Discards an open import without checking its row version.
@@ -131,8 +129,7 @@ pub fn discard(conn: &mut Connection, id: &ImportId, at: Timestamp) -> Result<()
         roll_imports::ended_at.eq(at),
         roll_imports::version.eq(plus_one(roll_imports::version)),
     );
-    diesel::update(row).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(change).run(conn)
 }
 
 /// Sets the column mapping, unless the import was changed since `version`. Returns whether it was
@@ -203,11 +200,7 @@ pub fn finish(
 }
 
 pub fn saved_mapping(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
-    Ok(roll_mappings::table
-        .find(community)
-        .select(roll_mappings::mapping)
-        .first(conn)
-        .optional()?)
+    roll_mappings::table.find(community).select(roll_mappings::mapping).first_optional(conn)
 }
 
 /// Saves the column mapping, so that the next import can reuse it.
@@ -216,7 +209,7 @@ pub fn save_mapping(conn: &mut Connection, community: &CommunityId, mapping: &st
         .set(roll_mappings::mapping.eq(mapping));
     if update.execute(conn)? == 0 {
         let row = (roll_mappings::community_id.eq(community), roll_mappings::mapping.eq(mapping));
-        diesel::insert_into(roll_mappings::table).values(row).execute(conn)?;
+        diesel::insert_into(roll_mappings::table).values(row).run(conn)?;
     }
     Ok(())
 }
@@ -229,5 +222,5 @@ pub fn list_open_imports(
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.select((roll_imports::id, roll_imports::begun_at)).load(conn)?)
+    rows.select((roll_imports::id, roll_imports::begun_at)).load(conn)
 }

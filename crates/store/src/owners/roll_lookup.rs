@@ -4,7 +4,7 @@
 use crate::base::prelude::*;
 use crate::ids::{CommunityId, RollId, UnitId};
 use crate::owners::roll_unit::{UnitRow, roll_units};
-use crate::{BATCH_SIZE, Connection, Result, insert_many, load_where_in, table};
+use crate::{BATCH_SIZE, Connection, Result, insert_many, load_in_batches, load_where_in, table};
 
 table! {
     /// One digest under which a unit is found. It is deleted with the unit.
@@ -35,8 +35,7 @@ pub fn add(conn: &mut Connection, lookups: &[Lookup]) -> Result<()> {
 
 pub fn delete(conn: &mut Connection, unit_ids: &[&UnitId]) -> Result<()> {
     for ids in unit_ids.chunks(BATCH_SIZE) {
-        diesel::delete(roll_lookups::table.filter(roll_lookups::unit_id.eq_any(ids)))
-            .execute(conn)?;
+        diesel::delete(roll_lookups::table.filter(roll_lookups::unit_id.eq_any(ids))).run(conn)?;
     }
     Ok(())
 }
@@ -44,28 +43,11 @@ pub fn delete(conn: &mut Connection, unit_ids: &[&UnitId]) -> Result<()> {
 /// Returns the units of any version that match one of the digests. The result may contain
 /// duplicates.
 pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitRow>> {
-    let mut ids = Vec::new();
-    let mut units = Vec::new();
-    for digests in digests.chunks(BATCH_SIZE) {
-        let found: Vec<UnitId> = load_where_in!(
-            conn,
-            roll_lookups::table.select(roll_lookups::unit_id),
-            roll_lookups::digest,
-            digests
-        );
-        ids.extend(found);
-    }
-
-    for ids in ids.chunks(BATCH_SIZE) {
-        let found: Vec<UnitRow> = load_where_in!(
-            conn,
-            roll_units::table.select(UnitRow::as_select()),
-            roll_units::id,
-            ids
-        );
-        units.extend(found);
-    }
-    Ok(units)
+    let ids: Vec<UnitId> = load_in_batches(digests, |digests| {
+        let rows = roll_lookups::table.select(roll_lookups::unit_id);
+        load_where_in!(conn, rows, roll_lookups::digest, digests)
+    })?;
+    load_in_batches(&ids, |ids| load_where_in!(conn, roll_units::table, roll_units::id, ids))
 }
 
 /// Finds any one unit of version `number` that matches the digest, except the one with this sort
@@ -82,7 +64,7 @@ pub fn find_other_unit(
         .filter(roll_units::since.le(number))
         .filter(roll_units::until.is_null().or(roll_units::until.gt(number)))
         .filter(roll_units::place.ne(sort_key));
-    Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
+    rows.select(UnitRow::as_select()).first_optional(conn)
 }
 
 /// Returns the sort key after which indexing should resume, or `None` if all units are indexed.
@@ -94,10 +76,9 @@ pub fn find_unindexed_place(
         .filter(roll_indexing::community_id.eq(community))
         .filter(roll_indexing::is_indexed.eq(false));
     // An older release may have added an unindexed version, in which case indexing starts over.
-    Ok(rows
-        .filter(roll_indexing::complete)
+    rows.filter(roll_indexing::complete)
         .select(diesel::dsl::min(roll_indexing::unindexed_after))
-        .first::<Option<String>>(conn)?)
+        .first::<Option<String>>(conn)
 }
 
 /// Saves the indexing progress. `None` means that all units are indexed.
@@ -113,16 +94,14 @@ pub fn save_unindexed_place(
         roll_indexing::is_indexed.eq(place.is_none()),
         roll_indexing::unindexed_after.eq(place.unwrap_or_default()),
     );
-    diesel::update(rows.filter(roll_indexing::complete)).set(progress).execute(conn)?;
-    Ok(())
+    diesel::update(rows.filter(roll_indexing::complete)).set(progress).run(conn)
 }
 
 /// Records that the units of a new version are written with their digests.
 pub fn mark_indexed(conn: &mut Connection, version: &RollId) -> Result<()> {
     diesel::update(roll_indexing::table.find(version))
         .set(roll_indexing::is_indexed.eq(true))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Returns the first community after the id `after` that may have unindexed units.
@@ -130,10 +109,8 @@ pub fn find_unindexed_community(conn: &mut Connection, after: &str) -> Result<Op
     let rows = roll_indexing::table
         .filter(roll_indexing::community_id.gt(after))
         .filter(roll_indexing::is_indexed.eq(false));
-    Ok(rows
-        .filter(roll_indexing::complete)
+    rows.filter(roll_indexing::complete)
         .order(roll_indexing::community_id)
         .select(roll_indexing::community_id)
-        .first(conn)
-        .optional()?)
+        .first_optional(conn)
 }

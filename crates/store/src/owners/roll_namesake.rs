@@ -24,14 +24,13 @@ pub fn add(
         roll_namesakes::holder.eq(holder),
         roll_namesakes::answer_id.eq(answer),
     );
-    diesel::insert_into(roll_namesakes::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(roll_namesakes::table).values(row).run(conn)
 }
 
 /// Returns the key of each right holder whom an answer covers, with the answer's id.
 pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(OwnerId, String)>> {
     let rows = roll_namesakes::table.filter(roll_namesakes::community_id.eq(community));
-    Ok(rows.select((roll_namesakes::holder, roll_namesakes::answer_id)).load(conn)?)
+    rows.select((roll_namesakes::holder, roll_namesakes::answer_id)).load(conn)
 }
 
 /// Forgets the answers about these right holders.
@@ -40,7 +39,7 @@ pub fn delete(conn: &mut Connection, community: &CommunityId, holders: &[&OwnerI
         let rows = roll_namesakes::table
             .filter(roll_namesakes::community_id.eq(community))
             .filter(roll_namesakes::holder.eq_any(batch));
-        diesel::delete(rows).execute(conn)?;
+        diesel::delete(rows).run(conn)?;
     }
     Ok(())
 }

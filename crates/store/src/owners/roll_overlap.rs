@@ -22,8 +22,7 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, decision: &OverlapDecisionRow) -> Result<()> {
-    diesel::insert_into(roll_overlaps::table).values(decision).execute(conn)?;
-    Ok(())
+    diesel::insert_into(roll_overlaps::table).values(decision).run(conn)
 }
 
 /// All decisions of a community, oldest first.
@@ -31,5 +30,5 @@ pub fn all(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Overlap
     let rows = roll_overlaps::table
         .filter(roll_overlaps::community_id.eq(community))
         .order(roll_overlaps::id);
-    Ok(rows.select(OverlapDecisionRow::as_select()).load(conn)?)
+    rows.load(conn)
 }

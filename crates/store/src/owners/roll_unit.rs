@@ -4,7 +4,9 @@ use crate::base::prelude::*;
 use crate::base::stored_bytes;
 use crate::ids::{CommunityId, UnitId};
 use crate::owners::roll::{self, rolls};
-use crate::{BATCH_SIZE, Connection, Result, StoreError, insert_many, load_where_in, table};
+use crate::{
+    BATCH_SIZE, Connection, Result, StoreError, insert_many, load_in_batches, load_where_in, table,
+};
 
 table! {
     /// A unit's content in the versions from `since` up to, but not including, `until`.
@@ -61,7 +63,7 @@ pub fn set_end_version(conn: &mut Connection, ids: &[UnitId], until: i64) -> Res
         let rows = roll_units::table
             .filter(roll_units::id.eq_any(ids))
             .filter(roll_units::until.is_null());
-        diesel::update(rows).set(roll_units::until.eq(until)).execute(conn)?;
+        diesel::update(rows).set(roll_units::until.eq(until)).run(conn)?;
     }
     Ok(())
 }
@@ -90,7 +92,7 @@ pub fn roll_back_version(
         rows.filter(roll_units::until.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
     for ids in ended.chunks(BATCH_SIZE) {
         let rows = roll_units::table.filter(roll_units::id.eq_any(ids));
-        diesel::update(rows).set(roll_units::until.eq(None::<i64>)).execute(conn)?;
+        diesel::update(rows).set(roll_units::until.eq(None::<i64>)).run(conn)?;
     }
     Ok(!ended.is_empty())
 }
@@ -107,7 +109,7 @@ pub fn page_by_version(
         .filter(roll_units::place.gt(after))
         .order(roll_units::place)
         .limit(limit);
-    Ok(rows.select(UnitRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Returns a page of the newest version's units after the sort key `after`. `buildings` limits it
@@ -123,11 +125,10 @@ pub fn page(
     let rows = units!(community, number)
         .filter(roll_units::place.gt(after))
         .order(roll_units::place)
-        .limit(limit)
-        .select(UnitRow::as_select());
+        .limit(limit);
     match buildings {
-        None => Ok(rows.load(conn)?),
-        Some(buildings) => Ok(rows.filter(roll_units::building.eq_any(buildings)).load(conn)?),
+        None => rows.load(conn),
+        Some(buildings) => rows.filter(roll_units::building.eq_any(buildings)).load(conn),
     }
 }
 
@@ -146,7 +147,7 @@ pub fn list_rooms(
         .filter(roll_units::place.gt(after))
         .filter(roll_units::place.lt(before));
     let rows = rows.filter(roll_units::building.eq(building)).order(roll_units::place).limit(limit);
-    Ok(rows.select((roll_units::stair, roll_units::room)).load(conn)?)
+    rows.select((roll_units::stair, roll_units::room)).load(conn)
 }
 
 /// Returns the building, stairwell and room of up to `limit` current units that have one of these
@@ -164,8 +165,8 @@ pub fn list_addresses_by_room(
         .limit(limit)
         .select((roll_units::building, roll_units::stair, roll_units::room));
     match stairs {
-        None => Ok(rows.load(conn)?),
-        Some(stairs) => Ok(rows.filter(roll_units::stair.eq_any(stairs)).load(conn)?),
+        None => rows.load(conn),
+        Some(stairs) => rows.filter(roll_units::stair.eq_any(stairs)).load(conn),
     }
 }
 
@@ -177,7 +178,7 @@ pub fn by_id(
 ) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
     let rows = units!(community, number).filter(roll_units::id.eq(id));
-    Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// Ids and addresses (building, stairwell, room) of these units, in any version. Skips units of
@@ -187,22 +188,13 @@ pub fn addresses(
     community: &CommunityId,
     ids: &[&UnitId],
 ) -> Result<Vec<(UnitId, String, String, String)>> {
-    let mut addresses = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows = roll_units::table
             .filter(roll_units::community_id.eq(community))
             .filter(roll_units::id.eq_any(ids));
-        addresses.extend(
-            rows.select((
-                roll_units::id,
-                roll_units::building,
-                roll_units::stair,
-                roll_units::room,
-            ))
-            .load(conn)?,
-        );
-    }
-    Ok(addresses)
+        rows.select((roll_units::id, roll_units::building, roll_units::stair, roll_units::room))
+            .load(conn)
+    })
 }
 
 /// Finds a unit by sort key in the newest version of the roll.
@@ -212,11 +204,7 @@ pub fn by_sort_key(
     sort_key: &str,
 ) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
-    Ok(units!(community, number)
-        .filter(roll_units::place.eq(sort_key))
-        .select(UnitRow::as_select())
-        .first(conn)
-        .optional()?)
+    units!(community, number).filter(roll_units::place.eq(sort_key)).first_optional(conn)
 }
 
 /// Returns those `keys` for which the newest version has a unit with that sort key.
@@ -226,10 +214,10 @@ pub fn existing_sort_keys(
     keys: &[String],
 ) -> Result<Vec<String>> {
     let number = roll::latest_version_number(conn, community)?;
-    Ok(units!(community, number)
+    units!(community, number)
         .filter(roll_units::place.eq_any(keys))
         .select(roll_units::place)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Returns the rows with these sort keys that were removed in or before version `number`. Rows with
@@ -240,15 +228,13 @@ pub fn list_ended(
     number: i64,
     keys: &[String],
 ) -> Result<Vec<UnitRow>> {
-    let mut ended = Vec::new();
-    for keys in keys.chunks(BATCH_SIZE) {
+    load_in_batches(keys, |keys| {
         let rows = roll_units::table
             .filter(roll_units::community_id.eq(community))
             .filter(roll_units::place.eq_any(keys));
         let rows = rows.filter(roll_units::until.le(number)).order(roll_units::since);
-        ended.extend(rows.select(UnitRow::as_select()).load::<UnitRow>(conn)?);
-    }
-    Ok(ended)
+        rows.load(conn)
+    })
 }
 
 /// Returns the building, stairwell and room of every unit of the newest version, in order.
@@ -258,7 +244,7 @@ pub fn list_addresses(
 ) -> Result<Vec<(String, String, String)>> {
     let number = roll::latest_version_number(conn, community)?;
     let rows = units!(community, number).order(roll_units::place);
-    Ok(rows.select((roll_units::building, roll_units::stair, roll_units::room)).load(conn)?)
+    rows.select((roll_units::building, roll_units::stair, roll_units::room)).load(conn)
 }
 
 pub fn find_in_version(
@@ -268,7 +254,7 @@ pub fn find_in_version(
     sort_key: &str,
 ) -> Result<Option<UnitRow>> {
     let rows = units!(community, number).filter(roll_units::place.eq(sort_key));
-    Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// Returns the rows that the version with this number added or ended.
@@ -280,7 +266,7 @@ pub fn list_changed(
     let rows = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .filter(roll_units::since.eq(number).or(roll_units::until.eq(number)));
-    Ok(rows.select(UnitRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Returns the rows that amendments added, oldest first.
@@ -292,7 +278,7 @@ pub fn list_amended(conn: &mut Connection, community: &CommunityId) -> Result<Ve
     let rows = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .filter(roll_units::since.eq_any(amendments));
-    Ok(rows.order(roll_units::since).select(UnitRow::as_select()).load(conn)?)
+    rows.order(roll_units::since).load(conn)
 }
 
 /// The rows of version `number` that are not also rows of version `other`.
@@ -304,7 +290,7 @@ pub fn list_except(
 ) -> Result<Vec<UnitRow>> {
     let rows = units!(community, number)
         .filter(roll_units::since.gt(other).or(roll_units::until.le(other)));
-    Ok(rows.select(UnitRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The rows of any version with these sort keys.
@@ -313,15 +299,10 @@ pub fn list_by_places(
     community: &CommunityId,
     places: &[String],
 ) -> Result<Vec<UnitRow>> {
-    let mut units = Vec::new();
-    for places in places.chunks(BATCH_SIZE) {
-        let rows = roll_units::table
-            .filter(roll_units::community_id.eq(community))
-            .select(UnitRow::as_select());
-        let found: Vec<UnitRow> = load_where_in!(conn, rows, roll_units::place, places);
-        units.extend(found);
-    }
-    Ok(units)
+    load_in_batches(places, |places| {
+        let rows = roll_units::table.filter(roll_units::community_id.eq(community));
+        load_where_in!(conn, rows, roll_units::place, places)
+    })
 }
 
 /// Up to `limit` sort keys greater than `after` that any version has, in order.
@@ -334,12 +315,7 @@ pub fn page_places(
     let rows = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .filter(roll_units::place.gt(after));
-    Ok(rows
-        .select(roll_units::place)
-        .distinct()
-        .order(roll_units::place)
-        .limit(limit)
-        .load(conn)?)
+    rows.select(roll_units::place).distinct().order(roll_units::place).limit(limit).load(conn)
 }
 
 /// The buildings of the newest version, with their number of units.
@@ -350,8 +326,7 @@ pub fn buildings(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(
         .order(rolls::number.desc());
     match versions
         .select((rolls::number, rolls::buildings))
-        .first::<(i64, Option<String>)>(conn)
-        .optional()?
+        .first_optional::<(i64, Option<String>)>(conn)?
     {
         None => Ok(Vec::new()),
         Some((_, Some(cached))) => serde_json::from_str(&cached)
@@ -368,7 +343,7 @@ fn count_by_building(
     let rows = units!(community, number)
         .group_by(roll_units::building)
         .select((roll_units::building, diesel::dsl::count_star()));
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// Caches a version's unit counts for [`buildings`].
@@ -381,8 +356,7 @@ pub fn save_building_counts(
     let counts = serde_json::json!(counts).to_string();
     let version =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
-    diesel::update(version).set(rolls::buildings.eq(counts)).execute(conn)?;
-    Ok(())
+    diesel::update(version).set(rolls::buildings.eq(counts)).run(conn)
 }
 
 pub fn page_all_versions(
@@ -394,7 +368,7 @@ pub fn page_all_versions(
     let rows = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .filter(roll_units::id.gt(after));
-    Ok(rows.order(roll_units::id).limit(limit).select(UnitRow::as_select()).load(conn)?)
+    rows.order(roll_units::id).limit(limit).load(conn)
 }
 
 /// Deletes a unit row that belongs only to older versions. Rows of the newest version are never

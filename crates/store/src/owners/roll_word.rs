@@ -24,12 +24,11 @@ table! {
 /// The saved replacements of a community, oldest first.
 pub fn all(conn: &mut Connection, community: &CommunityId) -> Result<Vec<WordReplacement>> {
     let rows = roll_words::table.filter(roll_words::community_id.eq(community));
-    Ok(rows.order(roll_words::id).select(WordReplacement::as_select()).load(conn)?)
+    rows.order(roll_words::id).load(conn)
 }
 
 pub fn add(conn: &mut Connection, replacement: &WordReplacement) -> Result<()> {
-    diesel::insert_into(roll_words::table).values(replacement).execute(conn)?;
-    Ok(())
+    diesel::insert_into(roll_words::table).values(replacement).run(conn)
 }
 
 /// Deletes a replacement. Returns whether it existed.

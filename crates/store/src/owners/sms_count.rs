@@ -65,13 +65,13 @@ pub fn add(conn: &mut Connection, day: i64, scope: &str, share: Share, sent: i64
 /// The counts of one day for a community or for the service.
 pub fn list_for(conn: &mut Connection, day: i64, scope: &str) -> Result<Vec<SmsCount>> {
     let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::scope.eq(scope));
-    Ok(rows.select(SmsCount::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The counts of one day that have reached `min_sent`.
 pub fn list_large(conn: &mut Connection, day: i64, min_sent: i64) -> Result<Vec<SmsCount>> {
     let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::sent.ge(min_sent));
-    Ok(rows.select(SmsCount::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Counts all messages sent from day `first` to day `last`, inclusive.
@@ -80,7 +80,7 @@ pub fn sum_service(conn: &mut Connection, first: i64, last: i64) -> Result<i64> 
         .filter(dsl::scope.eq(SERVICE_SCOPE))
         .filter(dsl::day.ge(first))
         .filter(dsl::day.le(last));
-    Ok(rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)?)
+    rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)
 }
 
 /// Counts each community's messages from day `first` to day `last`, excluding petition messages.
@@ -95,12 +95,11 @@ pub fn sum_by_community(
         .filter(dsl::day.ge(first))
         .filter(dsl::day.le(last));
     let rows = rows.filter(dsl::share.ne_all(PETITION_SHARES)).group_by(dsl::scope);
-    Ok(rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)?)
+    rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)
 }
 
 /// Deletes the per-community counts of petition messages before the given day.
 pub fn delete_petition_counts(conn: &mut Connection, before: i64) -> Result<()> {
     let rows = sms_counts::table.filter(dsl::day.lt(before)).filter(dsl::scope.ne(SERVICE_SCOPE));
-    diesel::delete(rows.filter(dsl::share.eq_any(PETITION_SHARES))).execute(conn)?;
-    Ok(())
+    diesel::delete(rows.filter(dsl::share.eq_any(PETITION_SHARES))).run(conn)
 }

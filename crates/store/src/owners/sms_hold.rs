@@ -52,7 +52,7 @@ impl Hold {
 /// Returns the holds whose next try is after `cutoff`, the hold on all messages first.
 pub fn list(conn: &mut Connection, cutoff: Timestamp) -> Result<Vec<Hold>> {
     let rows = sms_holds::table.filter(sms_holds::retry_at.gt(cutoff)).order(sms_holds::template);
-    Ok(rows.select(Hold::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Inserts or updates a hold. An existing hold keeps its start time.
@@ -63,18 +63,17 @@ pub fn save(conn: &mut Connection, hold: &Hold) -> Result<()> {
         sms_holds::retry_at.eq(hold.retry_at),
     );
     if diesel::update(sms_holds::table.find(&hold.template)).set(change).execute(conn)? == 0 {
-        diesel::insert_into(sms_holds::table).values(hold).execute(conn)?;
+        diesel::insert_into(sms_holds::table).values(hold).run(conn)?;
     }
     Ok(())
 }
 
 /// Deletes the hold on all messages and the hold on this template. Returns how many there were.
 pub fn delete(conn: &mut Connection, template: &str) -> Result<usize> {
-    Ok(diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template])))
-        .execute(conn)?)
+    diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template])))
+        .execute(conn)
 }
 
 pub fn delete_all(conn: &mut Connection) -> Result<()> {
-    diesel::delete(sms_holds::table).execute(conn)?;
-    Ok(())
+    diesel::delete(sms_holds::table).run(conn)
 }

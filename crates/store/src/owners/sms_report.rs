@@ -21,14 +21,13 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, report: &Report) -> Result<()> {
-    diesel::insert_into(sms_reports::table).values(report).execute(conn)?;
-    Ok(())
+    diesel::insert_into(sms_reports::table).values(report).run(conn)
 }
 
 /// Returns the row that has been due the longest.
 pub fn first_due(conn: &mut Connection, now: Timestamp) -> Result<Option<Report>> {
     let rows = sms_reports::table.filter(sms_reports::due_at.le(now)).order(sms_reports::due_at);
-    Ok(rows.select(Report::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// Moves a row's due time. Returns false if another instance did so first.
@@ -40,8 +39,7 @@ pub fn postpone(conn: &mut Connection, old: &Report, due_at: Timestamp) -> Resul
 /// Deletes the phone number. The rest of the row is due for deletion at `due_at`.
 pub fn forget_phone(conn: &mut Connection, id: &MessageId, due_at: Timestamp) -> Result<()> {
     let change = (sms_reports::phone.eq(None::<&str>), sms_reports::due_at.eq(due_at));
-    diesel::update(sms_reports::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(sms_reports::table.find(id)).set(change).run(conn)
 }
 
 /// Deletes the due rows of messages that were sent at `cutoff` or before.
@@ -49,12 +47,11 @@ pub fn delete_old(conn: &mut Connection, now: Timestamp, cutoff: Timestamp) -> R
     let rows = sms_reports::table
         .filter(sms_reports::due_at.le(now))
         .filter(sms_reports::sent_at.le(cutoff));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }
 
 /// Returns those of `references` that belong to a stored message.
 pub fn known_references(conn: &mut Connection, references: &[&str]) -> Result<Vec<String>> {
     let rows = sms_reports::table.filter(sms_reports::reference.eq_any(references.iter().copied()));
-    Ok(rows.select(sms_reports::reference).load(conn)?)
+    rows.select(sms_reports::reference).load(conn)
 }

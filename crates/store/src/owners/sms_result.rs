@@ -43,12 +43,11 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, result: &SmsResult) -> Result<()> {
-    diesel::insert_into(sms_results::table).values(result).execute(conn)?;
-    Ok(())
+    diesel::insert_into(sms_results::table).values(result).run(conn)
 }
 
 pub fn find_phone_tag(conn: &mut Connection, id: &MessageId) -> Result<Option<String>> {
-    Ok(sms_results::table.find(id).select(sms_results::phone_tag).first(conn).optional()?)
+    sms_results::table.find(id).select(sms_results::phone_tag).first_optional(conn)
 }
 
 /// Returns up to `limit` results after `cutoff`, the newest first.
@@ -62,7 +61,7 @@ pub fn list_latest(
     let rows =
         sms_results::table.filter(sms_results::leg.eq(leg)).filter(sms_results::at.gt(cutoff));
     let rows = rows.filter(sms_results::is_public.eq_any([true, only_public]));
-    Ok(rows.order(sms_results::at.desc()).limit(limit).select(SmsResult::as_select()).load(conn)?)
+    rows.order(sms_results::at.desc()).limit(limit).load(conn)
 }
 
 /// Returns when the current run of unanswered attempts began, or `None` if the latest attempt got a
@@ -71,23 +70,21 @@ pub fn find_unresponsive_since(conn: &mut Connection) -> Result<Option<Timestamp
     let attempts = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
     let answered = attempts.filter(sms_results::outcome.ne(LegOutcome::Unanswered));
     let answered_at: Option<Timestamp> =
-        answered.order(sms_results::at.desc()).select(sms_results::at).first(conn).optional()?;
-    Ok(attempts
+        answered.order(sms_results::at.desc()).select(sms_results::at).first_optional(conn)?;
+    attempts
         .filter(sms_results::at.gt(answered_at.unwrap_or(Timestamp::EPOCH)))
         .select(min(sms_results::at))
-        .first(conn)?)
+        .first(conn)
 }
 
 /// Deletes the results up to `cutoff`.
 pub fn delete_old(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
     let rows = sms_results::table.filter(sms_results::leg.eq_any([Leg::Sending, Leg::Delivery]));
-    diesel::delete(rows.filter(sms_results::at.le(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(rows.filter(sms_results::at.le(cutoff))).run(conn)
 }
 
 /// Deletes the attempts in which a message was not accepted.
 pub fn delete_failed_attempts(conn: &mut Connection) -> Result<()> {
     let rows = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
-    diesel::delete(rows.filter(sms_results::outcome.ne(LegOutcome::Passed))).execute(conn)?;
-    Ok(())
+    diesel::delete(rows.filter(sms_results::outcome.ne(LegOutcome::Passed))).run(conn)
 }

@@ -15,20 +15,17 @@ table! {
 }
 
 pub fn find(conn: &mut Connection) -> Result<Option<SignatureState>> {
-    Ok(sms_signatures::table.select(SignatureState::as_select()).first(conn).optional()?)
+    sms_signatures::table.first_optional(conn)
 }
 
 pub fn add(conn: &mut Connection, state: &SignatureState) -> Result<()> {
-    diesel::insert_into(sms_signatures::table).values(state).execute(conn)?;
-    Ok(())
+    diesel::insert_into(sms_signatures::table).values(state).run(conn)
 }
 
 pub fn delete(conn: &mut Connection) -> Result<()> {
-    diesel::delete(sms_signatures::table).execute(conn)?;
-    Ok(())
+    diesel::delete(sms_signatures::table).run(conn)
 }
 
 pub fn make_due(conn: &mut Connection) -> Result<()> {
-    diesel::update(sms_signatures::table).set(sms_signatures::due_at.eq(0)).execute(conn)?;
-    Ok(())
+    diesel::update(sms_signatures::table).set(sms_signatures::due_at.eq(0)).run(conn)
 }

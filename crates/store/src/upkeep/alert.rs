@@ -22,7 +22,7 @@ pub fn find_due_time(
     channel: AlertChannel,
     subject: &str,
 ) -> Result<Option<Timestamp>> {
-    Ok(alerts::table.find((channel, subject)).select(alerts::due_at).first(conn).optional()?)
+    alerts::table.find((channel, subject)).select(alerts::due_at).first_optional(conn)
 }
 
 /// Returns `StoreError::Duplicate` if another instance inserted the row first.
@@ -33,8 +33,7 @@ pub fn add(
     due_at: Timestamp,
 ) -> Result<()> {
     let row = (alerts::channel.eq(channel), alerts::subject.eq(subject), alerts::due_at.eq(due_at));
-    diesel::insert_into(alerts::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(alerts::table).values(row).run(conn)
 }
 
 /// Moves the due time, unless another instance has moved it since it was read. Returns whether it
@@ -58,15 +57,13 @@ pub fn set_outcome(
     failure: Option<&str>,
 ) -> Result<()> {
     let change = (alerts::due_at.eq(due_at), alerts::failure.eq(failure));
-    diesel::update(alerts::table.find((channel, subject))).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(alerts::table.find((channel, subject))).set(change).run(conn)
 }
 
 pub fn clear_failures(conn: &mut Connection, channel: AlertChannel) -> Result<()> {
     let rows =
         alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());
-    diesel::update(rows).set(alerts::failure.eq(None::<String>)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(alerts::failure.eq(None::<String>)).run(conn)
 }
 
 /// The channel's newest failure among the alerts that were due again after `since`.
@@ -78,5 +75,5 @@ pub fn find_failure(
     let rows =
         alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());
     let rows = rows.filter(alerts::due_at.gt(since)).order(alerts::due_at.desc());
-    Ok(rows.select(alerts::failure).first::<Option<String>>(conn).optional()?.flatten())
+    Ok(rows.select(alerts::failure).first_optional::<Option<String>>(conn)?.flatten())
 }

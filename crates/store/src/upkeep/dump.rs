@@ -189,8 +189,6 @@ impl Excerpt {
         let values: Vec<String> =
             columns.iter().map(|name| format!("value ->> '{name}'")).collect();
         let sql = format!("INSERT INTO {table} SELECT {} FROM json_each(?)", values.join(", "));
-        diesel::sql_query(sql).bind::<Text, _>(json).execute(&mut self.0)?;
-
-        Ok(())
+        diesel::sql_query(sql).bind::<Text, _>(json).run(&mut self.0)
     }
 }

@@ -48,8 +48,7 @@ table! {
 
 /// Records that an erasure has been announced.
 pub fn add(conn: &mut Connection, erasure: &Erasure) -> Result<()> {
-    diesel::insert_into(erasures::table).values(erasure).execute(conn)?;
-    Ok(())
+    diesel::insert_into(erasures::table).values(erasure).run(conn)
 }
 
 /// All erasures of a community, the earliest first.
@@ -57,7 +56,7 @@ pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Erasur
     let rows = erasures::table
         .filter(erasures::community_id.eq(community))
         .order((erasures::due_at, erasures::subject));
-    Ok(rows.select(Erasure::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Whether this poll, list, roll version or import was erased.
@@ -72,34 +71,25 @@ pub fn is_erased(conn: &mut Connection, subject: &str) -> Result<bool> {
 
 /// Marks an erasure as done.
 pub fn finish(conn: &mut Connection, subject: &str, now: Timestamp) -> Result<()> {
-    diesel::update(erasures::table.find(subject)).set(erasures::done_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(erasures::table.find(subject)).set(erasures::done_at.eq(now)).run(conn)
 }
 
 /// Cancels an announced erasure that is not done yet.
 pub fn cancel(conn: &mut Connection, subject: &str) -> Result<()> {
-    diesel::delete(erasures::table.find(subject).filter(erasures::done_at.is_null()))
-        .execute(conn)?;
-    Ok(())
+    diesel::delete(erasures::table.find(subject).filter(erasures::done_at.is_null())).run(conn)
 }
 
 /// Cancels the announced erasures of all communities.
 pub(crate) fn cancel_all(conn: &mut Connection) -> Result<()> {
-    diesel::delete(erasures::table.filter(erasures::done_at.is_null())).execute(conn)?;
-    Ok(())
+    diesel::delete(erasures::table.filter(erasures::done_at.is_null())).run(conn)
 }
 
 pub fn find_hold(conn: &mut Connection, community: &CommunityId) -> Result<Option<LegalHold>> {
-    Ok(erasure_holds::table
-        .find(community)
-        .select(LegalHold::as_select())
-        .first(conn)
-        .optional()?)
+    erasure_holds::table.find(community).first_optional(conn)
 }
 
 pub fn add_hold(conn: &mut Connection, hold: &LegalHold) -> Result<()> {
-    diesel::insert_into(erasure_holds::table).values(hold).execute(conn)?;
-    Ok(())
+    diesel::insert_into(erasure_holds::table).values(hold).run(conn)
 }
 
 /// Removes a legal hold. Returns whether it existed.

@@ -33,13 +33,13 @@ struct IdRange {
 }
 
 pub fn list(conn: &mut Connection) -> Result<Vec<KnownKey>> {
-    Ok(known_keys::table.order(known_keys::id).select(KnownKey::as_select()).load(conn)?)
+    known_keys::table.order(known_keys::id).load(conn)
 }
 
 pub fn replace_all(conn: &mut Connection, keys: &[KnownKey]) -> Result<()> {
-    diesel::delete(known_keys::table).execute(conn)?;
+    diesel::delete(known_keys::table).run(conn)?;
     for key in keys {
-        diesel::insert_into(known_keys::table).values(key).execute(conn)?;
+        diesel::insert_into(known_keys::table).values(key).run(conn)?;
     }
     Ok(())
 }
@@ -82,14 +82,10 @@ pub fn find_sealed(conn: &mut Connection, column: Column, id: &str) -> Result<Op
 
 /// Whether any community has a roll, whose owners are found by keyed digests.
 pub fn has_roll(conn: &mut Connection) -> Result<bool> {
-    Ok(rolls::table.select(rolls::id).first::<String>(conn).optional()?.is_some())
+    Ok(rolls::table.select(rolls::id).first_optional::<String>(conn)?.is_some())
 }
 
 /// Returns a sample owner lookup digest, which starts with the name of its key.
 pub fn find_holder_digest(conn: &mut Connection) -> Result<Option<String>> {
-    Ok(roll_contacts::table
-        .order(roll_contacts::id)
-        .select(roll_contacts::holder)
-        .first(conn)
-        .optional()?)
+    roll_contacts::table.order(roll_contacts::id).select(roll_contacts::holder).first_optional(conn)
 }

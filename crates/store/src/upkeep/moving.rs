@@ -62,23 +62,22 @@ pub fn find(conn: &mut Connection) -> Result<Option<Move>> {
     if !has_table(conn, "moves")? {
         return Ok(None);
     }
-    Ok(moves::table.select(Move::as_select()).first(conn).optional()?)
+    moves::table.first_optional(conn)
 }
 
 pub fn save(conn: &mut Connection, id: &str, state: MoveState) -> Result<()> {
-    diesel::delete(moves::table).execute(conn)?;
+    diesel::delete(moves::table).run(conn)?;
     diesel::insert_into(moves::table).values(Move { id: id.to_owned(), state }).execute(conn)?;
     Ok(())
 }
 
 /// Removes the `MovedOut` state, so that the service can start on this database again.
 pub(crate) fn clear_moved_out_state(conn: &mut Connection) -> Result<()> {
-    diesel::delete(moves::table.filter(moves::state.eq(MoveState::MovedOut))).execute(conn)?;
-    Ok(())
+    diesel::delete(moves::table.filter(moves::state.eq(MoveState::MovedOut))).run(conn)
 }
 
 /// Whether the database has any account or community.
 pub fn has_accounts_or_communities(conn: &mut Connection) -> Result<bool> {
-    Ok(accounts::table.select(accounts::id).first::<String>(conn).optional()?.is_some()
-        || communities::table.select(communities::id).first::<String>(conn).optional()?.is_some())
+    Ok(accounts::table.select(accounts::id).first_optional::<String>(conn)?.is_some()
+        || communities::table.select(communities::id).first_optional::<String>(conn)?.is_some())
 }

@@ -62,14 +62,14 @@ pub fn newest_rolls(conn: &mut Connection, communities: &[&CommunityId]) -> Resu
     let rows = rolls::table
         .filter(rolls::community_id.eq_any(communities))
         .filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
-    Ok(rows.select(Version::as_select()).load(conn)?)
+    rows.select(Version::as_select()).load(conn)
 }
 
 pub fn newest_terms(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<TermRow>> {
     let rows = terms::table
         .filter(terms::community_id.eq_any(communities))
         .filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
-    Ok(rows.select(TermRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The polls of several communities that are not filed, cancelled or erased, unordered.
@@ -82,7 +82,7 @@ pub fn active_polls(conn: &mut Connection, communities: &[&CommunityId]) -> Resu
         .filter(polls::community_id.eq_any(communities))
         .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]))
         .filter(polls::id.ne_all(erasure_query));
-    Ok(rows.select(Poll::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Returns the community and account of each chair, most recently appointed first.
@@ -94,7 +94,7 @@ pub fn list_chairs(
         .filter(memberships::community_id.eq_any(communities))
         .filter(memberships::role.eq(Role::Chair));
     let rows = rows.order((memberships::granted_at.desc(), memberships::account_id));
-    Ok(rows.select((memberships::community_id, memberships::account_id)).load(conn)?)
+    rows.select((memberships::community_id, memberships::account_id)).load(conn)
 }
 
 /// The ids of the given communities that have a valid invitation for this role.
@@ -109,7 +109,7 @@ pub fn list_communities_inviting(
         .filter(invitations::role.eq(Grant::Role(role)))
         .filter(invitations::ended.is_null())
         .filter(invitations::expires_at.gt(now));
-    Ok(rows.select(invitations::community_id).load(conn)?)
+    rows.select(invitations::community_id).load(conn)
 }
 
 pub fn handed_in_petitions(
@@ -119,7 +119,7 @@ pub fn handed_in_petitions(
     let rows = petitions::table
         .filter(petitions::community_id.eq_any(communities))
         .filter(petitions::handed_in_at.is_not_null());
-    Ok(rows.select(PetitionRow::as_select()).load(conn)?)
+    rows.select(PetitionRow::as_select()).load(conn)
 }
 
 pub fn list_duty_ticks(
@@ -127,14 +127,13 @@ pub fn list_duty_ticks(
     communities: &[&CommunityId],
 ) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
-    Ok(rows
-        .select((
-            duty_ticks::community_id,
-            duty_ticks::party,
-            duty_ticks::duty,
-            duty_ticks::subject,
-        ))
-        .load(conn)?)
+    rows.select((
+        duty_ticks::community_id,
+        duty_ticks::party,
+        duty_ticks::duty,
+        duty_ticks::subject,
+    ))
+    .load(conn)
 }
 
 /// Counts each community's new and open issues. Covers the same states as
@@ -151,16 +150,11 @@ pub fn count_issues(
     let rows = rows
         .group_by((issues::community_id, issues::state))
         .order((issues::community_id, issues::state));
-    Ok(rows
-        .select((issues::community_id, issues::state, count_star(), min(issues::due)))
-        .load(conn)?)
+    rows.select((issues::community_id, issues::state, count_star(), min(issues::due))).load(conn)
 }
 
 pub fn list_agendas(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<PollAgenda>> {
-    Ok(poll_agendas::table
-        .filter(poll_agendas::poll_id.eq_any(polls))
-        .select(PollAgenda::as_select())
-        .load(conn)?)
+    poll_agendas::table.filter(poll_agendas::poll_id.eq_any(polls)).load(conn)
 }
 
 pub fn load_preparations(conn: &mut Connection, polls: &[&PollId]) -> Result<Preparations> {
@@ -192,7 +186,7 @@ pub fn count_unanswered_objections(
     let rows = objections::table
         .filter(objections::poll_id.eq_any(polls))
         .filter(objections::answered_at.is_null());
-    Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
+    rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)
 }
 
 pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<TurnoutRow>> {
@@ -200,16 +194,15 @@ pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Tur
         .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
         .filter(turnouts::poll_id.eq_any(polls))
         .filter(voter_lists::poll_id.eq_any(polls));
-    Ok(rows
-        .select((
-            turnouts::poll_id,
-            turnouts::people,
-            turnouts::area,
-            turnouts::has_reached_quorum,
-            voter_lists::people.nullable(),
-            voter_lists::area.nullable(),
-        ))
-        .load(conn)?)
+    rows.select((
+        turnouts::poll_id,
+        turnouts::people,
+        turnouts::area,
+        turnouts::has_reached_quorum,
+        voter_lists::people.nullable(),
+        voter_lists::area.nullable(),
+    ))
+    .load(conn)
 }
 
 /// How many communities there are, without rehearsals. Both counts need only an index.

@@ -62,8 +62,7 @@ impl Column {
         let (table, name) = self.split_name();
         let sql = format!("UPDATE {table} SET {name} = $1 WHERE id = $2 AND {name} = $3");
         let query = diesel::sql_query(sql).bind::<Text, _>(new_ciphertext).bind::<Text, _>(id);
-        query.bind::<Text, _>(old_ciphertext).execute(conn)?;
-        Ok(())
+        query.bind::<Text, _>(old_ciphertext).run(conn)
     }
 }
 

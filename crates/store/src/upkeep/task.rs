@@ -50,12 +50,12 @@ pub fn claim_backlog(
         .filter(enrolments::state.eq(ClaimStatus::Open))
         .select((count_star(), min(enrolments::created_at)));
     let is_sent = enrolments::sent_at.is_not_null();
-    Ok(match kinds {
-        ClaimKinds::All => rows.filter(enrolments::way.is_null().or(is_sent)).first(conn)?,
+    match kinds {
+        ClaimKinds::All => rows.filter(enrolments::way.is_null().or(is_sent)).first(conn),
         ClaimKinds::Registrations => {
-            rows.filter(enrolments::way.is_not_null().and(is_sent)).first(conn)?
+            rows.filter(enrolments::way.is_not_null().and(is_sent)).first(conn)
         }
-    })
+    }
 }
 
 /// Counts the roll imports that are still open.
@@ -63,7 +63,7 @@ pub fn import_backlog(conn: &mut Connection, community: &CommunityId) -> Result<
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.select((count_star(), min(roll_imports::begun_at))).first(conn)?)
+    rows.select((count_star(), min(roll_imports::begun_at))).first(conn)
 }
 
 /// Counts the decided claims whose personal data must be erased by `cutoff`. Also returns the
@@ -76,7 +76,7 @@ pub fn expiring_claim_backlog(
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::erase_at.le(cutoff));
-    Ok(rows.select((count_star(), min(claims::erase_at))).first(conn)?)
+    rows.select((count_star(), min(claims::erase_at))).first(conn)
 }
 
 /// Counts the messages that have failed since `since`, except those hidden from the staff's message
@@ -92,7 +92,7 @@ pub fn failed_message_backlog(
     let rows = rows
         .filter(messages::unlisted.eq(false))
         .filter(messages::kind.ne(Topic::HIDDEN_FROM_STAFF));
-    Ok(rows.filter(messages::at.ge(since)).select((count_star(), min(messages::at))).first(conn)?)
+    rows.filter(messages::at.ge(since)).select((count_star(), min(messages::at))).first(conn)
 }
 
 /// Counts the unanswered objections.
@@ -100,7 +100,7 @@ pub fn objection_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlog
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::answered_at.is_null());
-    Ok(rows.select((count_star(), min(objections::at))).first(conn)?)
+    rows.select((count_star(), min(objections::at))).first(conn)
 }
 
 /// Counts the nominations whose reviews are not complete.
@@ -109,13 +109,13 @@ pub fn nomination_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlo
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_null())
         .filter(nominations::standing.eq(NominationStatus::InReview));
-    Ok(rows.select((count_star(), min(nominations::created_at))).first(conn)?)
+    rows.select((count_star(), min(nominations::created_at))).first(conn)
 }
 
 pub fn draft_notice_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlog> {
     let rows =
         notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_null());
-    Ok(rows.select((count_star(), min(notices::created_at))).first(conn)?)
+    rows.select((count_star(), min(notices::created_at))).first(conn)
 }
 
 /// Counts the frozen notices for which no posting has been recorded.
@@ -124,7 +124,7 @@ pub fn unposted_notice_backlog(conn: &mut Connection, poll: &PollId) -> Result<B
         notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_not_null());
     let unposted_rows =
         rows.filter(notices::id.ne_all(postings::table.select(postings::notice_id)));
-    Ok(unposted_rows.select((count_star(), min(notices::frozen_at))).first(conn)?)
+    unposted_rows.select((count_star(), min(notices::frozen_at))).first(conn)
 }
 
 /// Returns the ids of up to `limit` active polls of a community, oldest first. A filed poll is active
@@ -143,7 +143,7 @@ pub fn active_poll_ids(
         rows.filter(polls::id.ne_all(
             erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject),
         ));
-    Ok(rows.order((polls::created_at, polls::id)).limit(limit).select(polls::id).load(conn)?)
+    rows.order((polls::created_at, polls::id)).limit(limit).select(polls::id).load(conn)
 }
 
 /// A reason why a filed poll may still have tasks.
@@ -178,7 +178,7 @@ pub fn filed_poll_ids(
         .filter(polls::community_id.eq(community))
         .filter(polls::state.eq(Phase::Filed))
         .filter(polls::id.ne_all(erased));
-    Ok(rows.order((polls::created_at, polls::id)).load(conn)?)
+    rows.order((polls::created_at, polls::id)).load(conn)
 }
 
 /// A poll that was cancelled.
@@ -238,7 +238,7 @@ pub fn list_manual_entries(
         board_entries::posted_at,
         board_entries::poll_news,
     );
-    Ok(rows.order(board_entries::number).select(columns).load(conn)?)
+    rows.order(board_entries::number).select(columns).load(conn)
 }
 
 /// Returns the published lists that are still open, earliest deadline first. Petitions are
@@ -253,10 +253,7 @@ pub fn list_open_consultations(
         .filter(named_lists::purpose.ne(Purpose::Petition))
         .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::closes_at.gt(now));
-    Ok(rows
-        .order((named_lists::closes_at, named_lists::id))
-        .select(ListRow::as_select())
-        .load(conn)?)
+    rows.order((named_lists::closes_at, named_lists::id)).load(conn)
 }
 
 /// Returns the lists that are open for late entry or closed at or after `since`. Petitions are
@@ -275,10 +272,7 @@ pub fn list_consultations_past_deadline(
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::purpose.ne(Purpose::Petition))
         .filter(takes_late_entry.or(is_just_closed));
-    Ok(rows
-        .order((named_lists::closes_at, named_lists::id))
-        .select(ListRow::as_select())
-        .load(conn)?)
+    rows.order((named_lists::closes_at, named_lists::id)).load(conn)
 }
 
 /// Returns the duty, subject and time of each duty that a party marked as done, newest first.
@@ -294,5 +288,5 @@ pub fn list_newest_ticks(
     let rows = rows
         .order((duty_ticks::ticked_at.desc(), duty_ticks::duty, duty_ticks::subject))
         .limit(limit);
-    Ok(rows.select((duty_ticks::duty, duty_ticks::subject, duty_ticks::ticked_at)).load(conn)?)
+    rows.select((duty_ticks::duty, duty_ticks::subject, duty_ticks::ticked_at)).load(conn)
 }

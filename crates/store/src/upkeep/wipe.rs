@@ -41,7 +41,7 @@ fn delete_from(
     for table in tables.split_whitespace() {
         let is_listed = sql::<Text>(&format!("{table}.{column}")).eq_any(&ids);
         let delete = sql::<Bool>(&format!("DELETE FROM {table} WHERE "));
-        delete.bind::<Bool, _>(is_listed).execute(conn)?;
+        delete.bind::<Bool, _>(is_listed).run(conn)?;
     }
     Ok(())
 }
@@ -60,14 +60,14 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[PollId]) -> Result<()> {
         opened_ballots";
     delete_from(conn, tables, "poll_id", ids)?;
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
-    diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
+    diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).run(conn)?;
     let tables = "door_photos door_visits voter_reminders voter_requests cast_sessions \
         slip_deliveries_taken_back slip_deliveries slip_origins slip_printers slips participation \
         ballots poll_voters late_owners published_rolls";
     delete_from(conn, tables, "poll_id", ids)?;
 
     let notice_ids = notices::table.filter(notices::poll_id.eq_any(ids)).select(notices::id);
-    diesel::delete(postings::table.filter(postings::notice_id.eq_any(notice_ids))).execute(conn)?;
+    diesel::delete(postings::table.filter(postings::notice_id.eq_any(notice_ids))).run(conn)?;
     delete_from(conn, "notices nominations poll_staff team_members poll_contacts", "poll_id", ids)
 }
 
@@ -110,7 +110,7 @@ pub fn delete_personal_data(
     let is_about_voter =
         log_leaves::leaf.like(r#"%"credential":%"#).or(log_leaves::leaf.like(r#"%"type":"void"%"#));
     let leaves = log_leaves::table.filter(log_leaves::poll_id.eq(poll)).filter(is_about_voter);
-    diesel::update(leaves).set(log_leaves::leaf.eq("")).execute(conn)?;
+    diesel::update(leaves).set(log_leaves::leaf.eq("")).run(conn)?;
     crate::voting::exact_facts::delete_superseded(conn, poll)?;
 
     guards::install_triggers(conn)
@@ -119,7 +119,7 @@ pub fn delete_personal_data(
 /// Replaces a poll's candidates with the JSON in `names`, and deletes the announced package, which
 /// also lists them.
 pub fn replace_candidates(conn: &mut Connection, poll: &PollId, names: &str) -> Result<()> {
-    diesel::update(polls::table.find(poll)).set(polls::candidates.eq(names)).execute(conn)?;
+    diesel::update(polls::table.find(poll)).set(polls::candidates.eq(names)).run(conn)?;
     delete_from(conn, "announced_packages", "poll_id", slice::from_ref(poll))
 }
 
@@ -157,8 +157,7 @@ pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool>
     delete_from(conn, "petitions list_shares list_tables named_lists", "id", &lists)?;
 
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
-    diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids)))
-        .execute(conn)?;
+    diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids))).run(conn)?;
     let tables = "files codes messages official_totals roll_overlaps roll_namesakes roll_mappings \
         roll_words roll_imports roll_contacts roll_units rolls invitations memberships erasures \
         board_entries board_marks number_floors raisers issues company_staff take_downs terms \
@@ -168,8 +167,8 @@ pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool>
     delete_from(conn, "stored_bytes", "community_id", community)?;
     delete_from(conn, "budget_limits sms_counts", "scope", community)?;
 
-    diesel::delete(audit_entries::table.filter(audit_entries::chain.eq(id))).execute(conn)?;
-    diesel::delete(chains::table.find(id)).execute(conn)?;
+    diesel::delete(audit_entries::table.filter(audit_entries::chain.eq(id))).run(conn)?;
+    diesel::delete(chains::table.find(id)).run(conn)?;
     let deleted_count = diesel::delete(communities::table.find(id)).execute(conn)?;
 
     guards::install_triggers(conn)?;

@@ -40,7 +40,7 @@ pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {
 /// Leaf index of the ballot with this digest.
 pub fn index_by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<i64>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq(digest));
-    Ok(rows.select(ballots::idx).first(conn).optional()?)
+    rows.select(ballots::idx).first_optional(conn)
 }
 
 /// The digests that begin with these hexadecimal digits.
@@ -57,7 +57,7 @@ pub fn digests_with_prefix(
     let rows = ballots::table
         .filter(ballots::poll_id.eq(poll))
         .filter(ballots::digest.between(first, last));
-    Ok(rows.order(ballots::digest).select(ballots::digest).load(conn)?)
+    rows.order(ballots::digest).select(ballots::digest).load(conn)
 }
 
 /// Returns the digest of the last ballot cast with a credential, even if that ballot is not
@@ -69,7 +69,7 @@ pub fn last_digest(
 ) -> Result<Option<String>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
-    Ok(rows.order(ballots::idx.desc()).select(ballots::digest).first(conn).optional()?)
+    rows.order(ballots::idx.desc()).select(ballots::digest).first_optional(conn)
 }
 
 /// Finds ballots by their digests. Returns the digests found, with their leaf indexes.
@@ -83,7 +83,7 @@ pub fn indexes_by_digests(
     }
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq_any(digests));
-    Ok(rows.select((ballots::digest, ballots::idx)).load(conn)?)
+    rows.select((ballots::digest, ballots::idx)).load(conn)
 }
 
 /// Returns the credential of the ballot at leaf `idx` and, if the ballot is void, the index of the
@@ -93,18 +93,14 @@ pub fn credential_and_void_idx(
     poll: &PollId,
     idx: i64,
 ) -> Result<Option<(String, Option<i64>)>> {
-    Ok(ballots::table
+    ballots::table
         .find((poll, idx))
         .select((ballots::credential, ballots::void_idx))
-        .first(conn)
-        .optional()?)
+        .first_optional(conn)
 }
 
 pub fn void(conn: &mut Connection, poll: &PollId, idx: i64, void_idx: i64) -> Result<()> {
-    diesel::update(ballots::table.find((poll, idx)))
-        .set(ballots::void_idx.eq(void_idx))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(ballots::table.find((poll, idx))).set(ballots::void_idx.eq(void_idx)).run(conn)
 }
 
 /// Leaf index of a voter's last ballot that is not void.
@@ -116,7 +112,7 @@ pub fn last_valid_index(
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     let rows = rows.filter(ballots::void_idx.is_null()).order(ballots::idx.desc());
-    Ok(rows.select(ballots::idx).first(conn).optional()?)
+    rows.select(ballots::idx).first_optional(conn)
 }
 
 /// Returns the poll id and leaf index of the ballots whose voters have not been notified yet.
@@ -125,7 +121,7 @@ pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(PollId,
         .filter(diesel::dsl::not(ballots::told))
         .order((ballots::poll_id, ballots::idx))
         .limit(limit);
-    Ok(rows.select((ballots::poll_id, ballots::idx)).load(conn)?)
+    rows.select((ballots::poll_id, ballots::idx)).load(conn)
 }
 
 /// Records that the voters of these ballots were notified. Returns the credentials of the newly
@@ -134,7 +130,7 @@ pub fn mark_notified(conn: &mut Connection, poll: &PollId, leaves: &[i64]) -> Re
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.eq_any(leaves));
     let update =
         diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
-    Ok(update.returning(ballots::credential).load(conn)?)
+    update.returning(ballots::credential).load(conn)
 }
 
 /// How a ballot was cast.
@@ -160,11 +156,7 @@ pub fn cast_methods(conn: &mut Connection, poll: &PollId) -> Result<Vec<CastMeth
         ballots::serial_digest,
         ballots::attested_by,
     );
-    Ok(ballots::table
-        .filter(ballots::poll_id.eq(poll))
-        .order(ballots::idx)
-        .select(columns)
-        .load(conn)?)
+    ballots::table.filter(ballots::poll_id.eq(poll)).order(ballots::idx).select(columns).load(conn)
 }
 
 /// How each ballot of one voter was cast.
@@ -180,11 +172,11 @@ pub fn list_cast_methods_by_credential(
         ballots::serial_digest,
         ballots::attested_by,
     );
-    Ok(ballots::table
+    ballots::table
         .filter(ballots::poll_id.eq(poll))
         .filter(ballots::credential.eq(credential))
         .select(columns)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Up to `limit` ballots with a leaf index greater than `after`, with their indexes, in log order.
@@ -195,14 +187,14 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<(i64, String)>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.gt(after));
-    Ok(rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)?)
+    rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)
 }
 
 /// Returns the credential and the leaf index of each voided ballot.
 pub fn list_voided(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, i64)>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::void_idx.is_not_null());
-    Ok(rows.select((ballots::credential, ballots::idx)).load(conn)?)
+    rows.select((ballots::credential, ballots::idx)).load(conn)
 }
 
 /// Returns the indexes of the leaves that voided one voter's ballots.

@@ -15,11 +15,7 @@ table! {
 
 /// Returns when a voter's tick was entered.
 pub fn find(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Timestamp>> {
-    Ok(box_ticks::table
-        .find((poll, number))
-        .select(box_ticks::entered_at)
-        .first(conn)
-        .optional()?)
+    box_ticks::table.find((poll, number)).select(box_ticks::entered_at).first_optional(conn)
 }
 
 pub fn add(conn: &mut Connection, ticks: &[Tick]) -> Result<()> {
@@ -30,7 +26,7 @@ pub fn add(conn: &mut Connection, ticks: &[Tick]) -> Result<()> {
 pub fn remove(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<()> {
     for numbers in numbers.chunks(BATCH_SIZE) {
         let rows = box_ticks::table.filter(box_ticks::poll_id.eq(poll));
-        diesel::delete(rows.filter(box_ticks::number.eq_any(numbers))).execute(conn)?;
+        diesel::delete(rows.filter(box_ticks::number.eq_any(numbers))).run(conn)?;
     }
     Ok(())
 }

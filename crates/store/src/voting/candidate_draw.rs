@@ -24,14 +24,13 @@ table! {
 
 /// Inserts a draw. Returns `StoreError::Duplicate` if its number is already taken.
 pub fn add(conn: &mut Connection, draw: &Draw) -> Result<()> {
-    diesel::insert_into(candidate_draws::table).values(draw).execute(conn)?;
-    Ok(())
+    diesel::insert_into(candidate_draws::table).values(draw).run(conn)
 }
 
 /// All draws of a poll, oldest first.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Draw>> {
     let rows = candidate_draws::table.filter(candidate_draws::poll_id.eq(poll));
-    Ok(rows.order(candidate_draws::seq).select(Draw::as_select()).load(conn)?)
+    rows.order(candidate_draws::seq).load(conn)
 }
 
 /// Stores the seed. Returns false if the draw already has a seed.

@@ -27,12 +27,11 @@ table! {
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Order>> {
-    Ok(candidate_orders::table.find(poll).select(Order::as_select()).first(conn).optional()?)
+    candidate_orders::table.find(poll).first_optional(conn)
 }
 
 /// Stores the order. Replaces an earlier one.
 pub fn save_order(conn: &mut Connection, order: &Order) -> Result<()> {
-    diesel::delete(candidate_orders::table.find(&order.poll_id)).execute(conn)?;
-    diesel::insert_into(candidate_orders::table).values(order).execute(conn)?;
-    Ok(())
+    diesel::delete(candidate_orders::table.find(&order.poll_id)).run(conn)?;
+    diesel::insert_into(candidate_orders::table).values(order).run(conn)
 }

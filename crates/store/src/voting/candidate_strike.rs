@@ -23,8 +23,7 @@ table! {
 
 /// Inserts a removal. Returns `StoreError::Duplicate` if the candidate was already removed.
 pub fn add(conn: &mut Connection, strike: &CandidateRemoval) -> Result<()> {
-    diesel::insert_into(candidate_strikes::table).values(strike).execute(conn)?;
-    Ok(())
+    diesel::insert_into(candidate_strikes::table).values(strike).run(conn)
 }
 
 /// The removed candidates of a poll, in the published order.
@@ -32,7 +31,7 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<CandidateRemoval
     let rows = candidate_strikes::table
         .filter(candidate_strikes::poll_id.eq(poll))
         .order(candidate_strikes::candidate);
-    Ok(rows.select(CandidateRemoval::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Stores the index of the log entry that contains the document's digest.
@@ -43,6 +42,5 @@ pub fn set_log_index(
     index: i64,
 ) -> Result<()> {
     let row = candidate_strikes::table.find((poll, candidate));
-    diesel::update(row).set(candidate_strikes::log_idx.eq(index)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(candidate_strikes::log_idx.eq(index)).run(conn)
 }

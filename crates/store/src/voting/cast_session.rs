@@ -65,43 +65,38 @@ diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);
 
 pub fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
-    Ok(diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)?)
+    diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)
 }
 
 /// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used
 /// it.
 pub fn mark_nonce_used(conn: &mut Connection, digest: &str, expires_at: Timestamp) -> Result<()> {
     let row = (used_nonces::digest.eq(digest), used_nonces::expires_at.eq(expires_at));
-    diesel::insert_into(used_nonces::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(used_nonces::table).values(row).run(conn)
 }
 
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
-    diesel::delete(used_nonces::table.filter(used_nonces::expires_at.lt(now))).execute(conn)?;
-    diesel::delete(cast_sessions::table.filter(cast_sessions::expires_at.lt(now))).execute(conn)?;
-    Ok(())
+    diesel::delete(used_nonces::table.filter(used_nonces::expires_at.lt(now))).run(conn)?;
+    diesel::delete(cast_sessions::table.filter(cast_sessions::expires_at.lt(now))).run(conn)
 }
 
 pub fn delete_by_poll(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    diesel::delete(cast_sessions::table.filter(cast_sessions::poll_id.eq(poll))).execute(conn)?;
-    Ok(())
+    diesel::delete(cast_sessions::table.filter(cast_sessions::poll_id.eq(poll))).run(conn)
 }
 
 pub fn delete_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<()> {
     let rows = cast_sessions::table
         .filter(cast_sessions::poll_id.eq(poll))
         .filter(cast_sessions::number.eq(number));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }
 
 pub fn add(conn: &mut Connection, session: &CastSession) -> Result<()> {
-    diesel::insert_into(cast_sessions::table).values(session).execute(conn)?;
-    Ok(())
+    diesel::insert_into(cast_sessions::table).values(session).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &CastSessionId) -> Result<Option<CastSession>> {
-    Ok(cast_sessions::table.find(id).select(CastSession::as_select()).first(conn).optional()?)
+    cast_sessions::table.find(id).first_optional(conn)
 }
 
 /// A session, with the facts needed to decide whether to accept its ballot.
@@ -133,7 +128,7 @@ pub fn list_with_status(
 
     let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
     let rows: Vec<(CastSession, Option<Timestamp>, Option<MandateId>)> =
-        load_where_in!(conn, rows, cast_sessions::id, ids);
+        load_where_in!(conn, rows, cast_sessions::id, ids)?;
 
     let sessions = rows.into_iter().map(|(session, void_at, helper)| SessionWithStatus {
         session,
@@ -146,7 +141,7 @@ pub fn list_with_status(
 /// Finds a voting session by the digest of its reference.
 pub fn by_reference(conn: &mut Connection, reference: &str) -> Result<Option<CastSession>> {
     let row = cast_sessions::table.filter(cast_sessions::reference.eq(reference));
-    Ok(row.select(CastSession::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Returns a slip's latest sessions that are still waiting for the second factor.
@@ -162,7 +157,7 @@ pub fn list_unconfirmed(
         .filter(cast_sessions::expires_at.gt(now))
         .order(cast_sessions::begun_at.desc())
         .limit(8);
-    Ok(rows.select(CastSession::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Increments the attempt counter before the input is checked. Returns whether this attempt is
@@ -180,8 +175,7 @@ pub fn refund_attempt(conn: &mut Connection, id: &CastSessionId) -> Result<()> {
     let one_less = std::ops::Sub::sub(cast_sessions::attempts.assume_not_null(), 1_i64);
     diesel::update(cast_sessions::table.find(id))
         .set(cast_sessions::attempts.eq(one_less))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Sets a new reference for the real-name service. Returns whether the session is still waiting for

@@ -158,7 +158,7 @@ diesel::table! {
 /// Lists the closed polls that are not waiting for ballot boxes, a tally sheet or trustees. Also
 /// lists the polls whose corrected record has not been written.
 pub fn list_due(conn: &mut Connection) -> Result<Vec<DueCount>> {
-    Ok(diesel::sql_query(DUE_COUNTS_SQL).load(conn)?)
+    diesel::sql_query(DUE_COUNTS_SQL).load(conn)
 }
 
 #[derive(QueryableByName)]
@@ -187,25 +187,24 @@ pub fn begin(conn: &mut Connection, poll: &PollId, sheet: &str, at: Timestamp) -
         counts::sheet.eq(sheet),
         counts::begun_at.eq(at),
     );
-    diesel::insert_into(counts::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(counts::table).values(row).run(conn)
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
-    Ok(counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
+    counts::table.find(poll).first_optional(conn)
 }
 
 /// Returns `None` before the tally, and if version 0.7.0 or earlier computed it.
 pub fn find_id_methods(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
-    let json = counts::table.find(poll).select(counts::id_methods).first::<Option<String>>(conn);
-    Ok(json.optional()?.flatten())
+    let row = counts::table.find(poll).select(counts::id_methods);
+    Ok(row.first_optional::<Option<String>>(conn)?.flatten())
 }
 
 /// Like [`find`], but locks the count until the transaction ends.
 pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
     let update = diesel::update(counts::table.find(poll))
         .set(counts::handed_in.eq(plus_one(counts::handed_in)));
-    Ok(update.returning(counts::all_columns).get_result(conn).optional()?)
+    update.returning(counts::all_columns).get_optional(conn)
 }
 
 /// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they
@@ -222,20 +221,17 @@ pub fn save_tally(
 
 /// Records that enough trustees have signed the closing statement.
 pub fn mark_signed(conn: &mut Connection, poll: &PollId, at: Timestamp) -> Result<()> {
-    diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).run(conn)
 }
 
 /// Records that enough trustees have submitted shares.
 pub fn mark_complete(conn: &mut Connection, poll: &PollId, at: Timestamp) -> Result<()> {
-    diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).run(conn)
 }
 
 /// Stores the result. Returns `StoreError::Duplicate` if a result already exists.
 pub fn save_outcome(conn: &mut Connection, outcome: &Outcome) -> Result<()> {
-    diesel::insert_into(results::table).values(outcome).execute(conn)?;
-    Ok(())
+    diesel::insert_into(results::table).values(outcome).run(conn)
 }
 
 /// Replaces the certificate, and marks the record as outdated.
@@ -252,32 +248,27 @@ pub fn supersede(
         results::corrections.eq(corrections),
         results::corrected_record.eq(None::<String>),
     );
-    diesel::update(results::table.find(poll)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(results::table.find(poll)).set(change).run(conn)
 }
 
 /// Extends the supplement to `size` log entries, and marks the record as outdated.
 pub fn extend_supplement(conn: &mut Connection, poll: &PollId, size: i64) -> Result<()> {
     let change = (results::supplement_size.eq(size), results::corrected_record.eq(None::<String>));
-    diesel::update(results::table.find(poll)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(results::table.find(poll)).set(change).run(conn)
 }
 
 pub fn save_corrected_record(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<()> {
-    diesel::update(results::table.find(poll))
-        .set(results::corrected_record.eq(digest))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(results::table.find(poll)).set(results::corrected_record.eq(digest)).run(conn)
 }
 
 /// The result, if the poll is counted.
 pub fn outcome(conn: &mut Connection, poll: &PollId) -> Result<Option<Outcome>> {
-    Ok(results::table.find(poll).select(Outcome::as_select()).first(conn).optional()?)
+    results::table.find(poll).first_optional(conn)
 }
 
 /// When a poll's votes were counted. `None` until they are.
 pub fn find_counted_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Timestamp>> {
-    Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
+    results::table.find(poll).select(results::counted_at).first_optional(conn)
 }
 
 pub fn add_signature(
@@ -291,8 +282,7 @@ pub fn add_signature(
         closing_signatures::signature.eq(&submission.text),
         closing_signatures::at.eq(submission.at),
     );
-    diesel::insert_into(closing_signatures::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(closing_signatures::table).values(row).run(conn)
 }
 
 /// All signatures, ordered by trustee number.
@@ -302,7 +292,7 @@ pub fn signatures(conn: &mut Connection, poll: &PollId) -> Result<Vec<Submission
         .order(closing_signatures::place);
     let columns =
         (closing_signatures::place, closing_signatures::signature, closing_signatures::at);
-    Ok(rows.select(columns).load(conn)?)
+    rows.select(columns).load(conn)
 }
 
 pub fn add_share(conn: &mut Connection, poll: &PollId, submission: &SubmissionRow) -> Result<()> {
@@ -312,8 +302,7 @@ pub fn add_share(conn: &mut Connection, poll: &PollId, submission: &SubmissionRo
         trustee_shares::share.eq(&submission.text),
         trustee_shares::at.eq(submission.at),
     );
-    diesel::insert_into(trustee_shares::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(trustee_shares::table).values(row).run(conn)
 }
 
 /// All shares, ordered by trustee number.
@@ -321,5 +310,5 @@ pub fn shares(conn: &mut Connection, poll: &PollId) -> Result<Vec<SubmissionRow>
     let rows =
         trustee_shares::table.filter(trustee_shares::poll_id.eq(poll)).order(trustee_shares::place);
     let columns = (trustee_shares::place, trustee_shares::share, trustee_shares::at);
-    Ok(rows.select(columns).load(conn)?)
+    rows.select(columns).load(conn)
 }

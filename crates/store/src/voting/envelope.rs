@@ -52,10 +52,8 @@ diesel::table! {
 
 /// Stores a teller's entry. It replaces that teller's earlier entry for the same envelope.
 pub fn save_entry(conn: &mut Connection, entry: &Entry) -> Result<()> {
-    diesel::delete(envelope_entries::table.find((&entry.paper_id, &entry.account_id)))
-        .execute(conn)?;
-    diesel::insert_into(envelope_entries::table).values(entry).execute(conn)?;
-    Ok(())
+    diesel::delete(envelope_entries::table.find((&entry.paper_id, &entry.account_id))).run(conn)?;
+    diesel::insert_into(envelope_entries::table).values(entry).run(conn)
 }
 
 /// All pending entries of a poll.
@@ -63,14 +61,12 @@ pub fn entries(conn: &mut Connection, poll: &PollId) -> Result<Vec<Entry>> {
     let rows = envelope_entries::table
         .filter(envelope_entries::poll_id.eq(poll))
         .order((envelope_entries::paper_id, envelope_entries::account_id));
-    Ok(rows.select(Entry::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Deletes the tellers' entries for a paper ballot.
 pub fn remove_entries(conn: &mut Connection, paper: &PaperId) -> Result<()> {
-    diesel::delete(envelope_entries::table.filter(envelope_entries::paper_id.eq(paper)))
-        .execute(conn)?;
-    Ok(())
+    diesel::delete(envelope_entries::table.filter(envelope_entries::paper_id.eq(paper))).run(conn)
 }
 
 /// Inserts the note about the paper ballot at log index `idx`.
@@ -80,17 +76,16 @@ pub fn add_note(conn: &mut Connection, poll: &PollId, idx: i64, document: &str) 
         envelope_notes::log_idx.eq(idx),
         envelope_notes::document.eq(document),
     );
-    diesel::insert_into(envelope_notes::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(envelope_notes::table).values(row).run(conn)
 }
 
 /// A poll's notes in the order of the log.
 pub fn notes(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
-    Ok(envelope_notes::table
+    envelope_notes::table
         .filter(envelope_notes::poll_id.eq(poll))
         .order(envelope_notes::log_idx)
         .select(envelope_notes::document)
-        .load(conn)?)
+        .load(conn)
 }
 
 table! {
@@ -106,22 +101,21 @@ table! {
 }
 
 pub fn add_scan(conn: &mut Connection, scan: &BoxScan) -> Result<()> {
-    diesel::insert_into(box_scans::table).values(scan).execute(conn)?;
-    Ok(())
+    diesel::insert_into(box_scans::table).values(scan).run(conn)
 }
 
 pub fn find_scan(conn: &mut Connection, paper: &PaperId) -> Result<Option<BoxScan>> {
-    Ok(box_scans::table.find(paper).select(BoxScan::as_select()).first(conn).optional()?)
+    box_scans::table.find(paper).first_optional(conn)
 }
 
 pub fn list_scans(conn: &mut Connection, poll: &PollId) -> Result<Vec<BoxScan>> {
     let rows = box_scans::table.filter(box_scans::poll_id.eq(poll));
-    Ok(rows.select(BoxScan::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn count_scans(conn: &mut Connection, poll: &PollId, box_name: &str) -> Result<i64> {
     let rows = box_scans::table
         .filter(box_scans::poll_id.eq(poll))
         .filter(box_scans::box_name.eq(box_name));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }

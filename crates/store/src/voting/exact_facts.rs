@@ -21,14 +21,13 @@ pub fn add(conn: &mut Connection, poll: &PollId, index: i64, document: &str) -> 
         exact_facts::idx.eq(index),
         exact_facts::document.eq(document),
     );
-    diesel::insert_into(exact_facts::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(exact_facts::table).values(row).run(conn)
 }
 
 /// Lists the documents of a log's first `size` entries.
 pub fn list(conn: &mut Connection, poll: &PollId, size: i64) -> Result<Vec<String>> {
     let rows = exact_facts::table.filter(exact_facts::poll_id.eq(poll));
-    Ok(rows.filter(exact_facts::idx.lt(size)).select(exact_facts::document).load(conn)?)
+    rows.filter(exact_facts::idx.lt(size)).select(exact_facts::document).load(conn)
 }
 
 /// Returns the index and the document of the last `facts` entry among these entries.
@@ -42,7 +41,7 @@ pub fn find_last(
         .filter(exact_facts::idx.ge(entries.start))
         .filter(exact_facts::idx.lt(entries.end))
         .order(exact_facts::idx.desc());
-    Ok(rows.select((exact_facts::idx, exact_facts::document)).first(conn).optional()?)
+    rows.select((exact_facts::idx, exact_facts::document)).first_optional(conn)
 }
 
 /// Deletes the documents that only the record needs. The last one stays with the exact certificate,
@@ -51,6 +50,5 @@ pub(crate) fn delete_superseded(conn: &mut Connection, poll: &PollId) -> Result<
     let Some((last, _)) = find_last(conn, poll, 0..i64::MAX)? else { return Ok(()) };
 
     let rows = exact_facts::table.filter(exact_facts::poll_id.eq(poll));
-    diesel::delete(rows.filter(exact_facts::idx.lt(last))).execute(conn)?;
-    Ok(())
+    diesel::delete(rows.filter(exact_facts::idx.lt(last))).run(conn)
 }

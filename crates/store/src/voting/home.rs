@@ -80,7 +80,7 @@ pub fn list_in_range(
         sql::<Bool>(HAS_ENVELOPE_SQL),
         sql::<Nullable<BigInt>>(TICKED_AT_SQL),
     );
-    Ok(voters.select(columns).load(conn)?)
+    voters.select(columns).load(conn)
 }
 
 /// A ticked voter for whom no envelope has been recorded.
@@ -104,7 +104,7 @@ pub fn list_ticked(conn: &mut Connection, poll: &PollId) -> Result<Vec<Ticked>> 
         sql::<Bool>(HAS_VOTED_SQL),
         sql::<BigInt>(TICKED_AT_SQL),
     );
-    Ok(voters.select(columns).load(conn)?)
+    voters.select(columns).load(conn)
 }
 
 /// The voters who have a paper ballot or a tick, but neither a vote nor a recorded envelope.
@@ -134,7 +134,7 @@ pub fn sum_boxes(conn: &mut Connection, poll: &PollId) -> Result<BoxTotals> {
         sum_if(&is_ticked, "poll_voters.area"),
         sum_if(&format!("NOT {is_ticked}"), "1"),
     );
-    Ok(voters.select(columns).get_result(conn)?)
+    voters.select(columns).get_result(conn)
 }
 
 /// The voters of one stairwell who have got equally far.
@@ -162,5 +162,5 @@ pub fn group_by_stairwell(conn: &mut Connection, poll: &PollId) -> Result<Vec<St
         sum_if("TRUE", "poll_voters.area"),
     );
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    Ok(voters.group_by(sql::<Bool>("1, 2, 3, 4, 5")).select(columns).load(conn)?)
+    voters.group_by(sql::<Bool>("1, 2, 3, 4, 5")).select(columns).load(conn)
 }

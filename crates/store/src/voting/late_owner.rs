@@ -5,7 +5,7 @@ use yepiao_election::roll::UnitAddress;
 use crate::base::prelude::*;
 use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
 use crate::{
-    BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in, table,
+    Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
 };
 
 column_enum! {
@@ -54,7 +54,7 @@ pub fn add(conn: &mut Connection, rows: &[LateOwner]) -> Result<()> {
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &LateOwnerId) -> Result<Option<LateOwner>> {
     let row = late_owners::table.find(id).filter(late_owners::poll_id.eq(poll));
-    Ok(row.select(LateOwner::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Lists up to `limit` of a poll's rows in this state, oldest first.
@@ -68,7 +68,7 @@ pub fn list(
         .filter(late_owners::poll_id.eq(poll))
         .filter(late_owners::state.eq(state))
         .order((late_owners::roll_number, late_owners::id));
-    Ok(rows.limit(limit).select(LateOwner::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 /// Lists a poll's rows for these room numbers in any building. Each room's rows are ordered oldest
@@ -78,22 +78,18 @@ pub fn list_by_rooms(
     poll: &PollId,
     rooms: &[String],
 ) -> Result<Vec<LateOwner>> {
-    let mut changes = Vec::new();
-    for rooms in rooms.chunks(BATCH_SIZE) {
+    load_in_batches(rooms, |rooms| {
         let rows = late_owners::table
             .filter(late_owners::poll_id.eq(poll))
-            .order((late_owners::roll_number, late_owners::id))
-            .select(LateOwner::as_select());
-        let found: Vec<LateOwner> = load_where_in!(conn, rows, late_owners::room, rooms);
-        changes.extend(found);
-    }
-    Ok(changes)
+            .order((late_owners::roll_number, late_owners::id));
+        load_where_in!(conn, rows, late_owners::room, rooms)
+    })
 }
 
 /// Lists a claim's rows, ordered by poll.
 pub fn list_by_claim(conn: &mut Connection, claim: &ClaimId) -> Result<Vec<LateOwner>> {
     let rows = late_owners::table.filter(late_owners::claim_id.eq(claim));
-    Ok(rows.order(late_owners::poll_id).select(LateOwner::as_select()).load(conn)?)
+    rows.order(late_owners::poll_id).load(conn)
 }
 
 /// Stores a row's claim, content and review.
@@ -105,11 +101,9 @@ pub fn update(conn: &mut Connection, row: &LateOwner) -> Result<()> {
         late_owners::reviewed_by.eq(&row.reviewed_by),
         late_owners::reviewed_at.eq(row.reviewed_at),
     );
-    diesel::update(late_owners::table.find(&row.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(late_owners::table.find(&row.id)).set(change).run(conn)
 }
 
 pub fn delete(conn: &mut Connection, id: &LateOwnerId) -> Result<()> {
-    diesel::delete(late_owners::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(late_owners::table.find(id)).run(conn)
 }

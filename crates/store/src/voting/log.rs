@@ -17,8 +17,8 @@ use crate::voting::ballot::{self, Ballot, ballots};
 use crate::voting::restoration::restored_logs;
 use crate::voting::voter::voter_lists;
 use crate::{
-    BATCH_SIZE, Connection, Result, Timestamp, column_plus, insert_many, load_where_in, plus_one,
-    table,
+    Connection, Result, Timestamp, column_plus, insert_many, load_in_batches, load_where_in,
+    plus_one, table,
 };
 
 table! {
@@ -177,28 +177,22 @@ pub fn has_older_record(conn: &mut Connection, poll: &PollId) -> Result<bool> {
 
 /// Inserts a new log.
 pub fn create(conn: &mut Connection, log: &Log) -> Result<()> {
-    diesel::insert_into(logs::table).values(log).execute(conn)?;
+    diesel::insert_into(logs::table).values(log).run(conn)?;
     let zero_turnout =
         (turnouts::poll_id.eq(&log.poll_id), turnouts::people.eq(0), turnouts::area.eq(0));
-    diesel::insert_into(turnouts::table).values(zero_turnout).execute(conn)?;
-    Ok(())
+    diesel::insert_into(turnouts::table).values(zero_turnout).run(conn)
 }
 
 /// Returns the number and area (0.01 m²) of the voters who have an electronic or paper ballot that
 /// is not void.
 pub fn turnout(conn: &mut Connection, poll: &PollId) -> Result<Option<(i64, i64)>> {
-    Ok(turnouts::table
-        .find(poll)
-        .select((turnouts::people, turnouts::area))
-        .first(conn)
-        .optional()?)
+    turnouts::table.find(poll).select((turnouts::people, turnouts::area)).first_optional(conn)
 }
 
 /// The caller must have locked the log.
 pub fn mark_quorum_reached(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let row = turnouts::table.find(poll);
-    diesel::update(row).set(turnouts::has_reached_quorum.eq(true)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(turnouts::has_reached_quorum.eq(true)).run(conn)
 }
 
 /// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.
@@ -288,7 +282,7 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<Vec<Turnout
 }
 
 pub fn by_poll(conn: &mut Connection, poll: &PollId) -> Result<Option<Log>> {
-    Ok(logs::table.find(poll).select(Log::as_select()).first(conn).optional()?)
+    logs::table.find(poll).first_optional(conn)
 }
 
 /// Like [`by_poll`], for a poll that has opened.
@@ -298,13 +292,7 @@ pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Log> {
 
 /// Returns the logs that these polls have, in no particular order.
 pub fn by_polls(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Log>> {
-    let mut all = Vec::new();
-    for polls in polls.chunks(BATCH_SIZE) {
-        let rows: Vec<Log> =
-            load_where_in!(conn, logs::table.select(Log::as_select()), logs::poll_id, polls);
-        all.extend(rows);
-    }
-    Ok(all)
+    load_in_batches(polls, |polls| load_where_in!(conn, logs::table, logs::poll_id, polls))
 }
 
 /// Returns whether any of these logs is waiting for a checkpoint after a restore, and what the
@@ -329,11 +317,7 @@ pub fn find_obstacles(conn: &mut Connection, polls: &[&PollId]) -> Result<(bool,
 
 /// Finds a log by its origin, `<host>/<poll>`.
 pub fn by_origin(conn: &mut Connection, origin: &str) -> Result<Option<Log>> {
-    Ok(logs::table
-        .filter(logs::origin.eq(origin))
-        .select(Log::as_select())
-        .first(conn)
-        .optional()?)
+    logs::table.filter(logs::origin.eq(origin)).first_optional(conn)
 }
 
 /// Returns the logs that can still get new entries.
@@ -341,26 +325,26 @@ pub fn list_active(conn: &mut Connection) -> Result<Vec<Log>> {
     let ended = logs::state.eq_any([LogState::Filed, LogState::Cancelled]);
     let rows =
         logs::table.filter(logs::state.is_null().or(diesel::dsl::not(ended.assume_not_null())));
-    Ok(rows.order(logs::poll_id).select(Log::as_select()).load(conn)?)
+    rows.order(logs::poll_id).load(conn)
 }
 
 /// The polls that have a log.
 pub fn poll_ids(conn: &mut Connection) -> Result<Vec<PollId>> {
-    Ok(logs::table.order(logs::poll_id).select(logs::poll_id).load(conn)?)
+    logs::table.order(logs::poll_id).select(logs::poll_id).load(conn)
 }
 
 /// Locks a log for appending until the transaction ends.
 pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<Log>> {
     let update =
         diesel::update(logs::table.find(poll)).set(logs::appended.eq(plus_one(logs::appended)));
-    Ok(update.returning(logs::all_columns).get_result(conn).optional()?)
+    update.returning(logs::all_columns).get_optional(conn)
 }
 
 /// Like [`lock`], but skips logs that another transaction has locked instead of waiting.
 pub fn lock_available(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Log>> {
     // In SQLite, a write transaction already locks the whole database.
     let Connection::Postgres(inner) = conn else { return by_polls(conn, polls) };
-    let rows = logs::table.filter(logs::poll_id.eq_any(polls)).select(Log::as_select());
+    let rows = logs::table.filter(logs::poll_id.eq_any(polls));
     Ok(diesel::RunQueryDsl::load(rows.for_no_key_update().skip_locked(), inner)?)
 }
 
@@ -375,8 +359,7 @@ pub fn update(conn: &mut Connection, log: &Log) -> Result<()> {
         logs::sheet_at.eq(log.sheet_at),
         logs::state.eq(&log.state),
     );
-    diesel::update(logs::table.find(&log.poll_id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(logs::table.find(&log.poll_id)).set(change).run(conn)
 }
 
 pub fn add_leaves(conn: &mut Connection, leaves: &[Leaf]) -> Result<()> {
@@ -387,26 +370,25 @@ pub fn add_leaves(conn: &mut Connection, leaves: &[Leaf]) -> Result<()> {
 /// Stores the Merkle root of a tile (256 leaves).
 pub fn add_tile(conn: &mut Connection, poll: &PollId, number: i64, hash: &str) -> Result<()> {
     let row = (log_tiles::poll_id.eq(poll), log_tiles::number.eq(number), log_tiles::hash.eq(hash));
-    diesel::insert_into(log_tiles::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(log_tiles::table).values(row).run(conn)
 }
 
 pub fn leaf(conn: &mut Connection, poll: &PollId, idx: i64) -> Result<Option<Leaf>> {
-    Ok(log_leaves::table.find((poll, idx)).select(Leaf::as_select()).first(conn).optional()?)
+    log_leaves::table.find((poll, idx)).first_optional(conn)
 }
 
 /// Returns the leaves in `range`, ordered by index.
 pub fn leaves(conn: &mut Connection, poll: &PollId, range: Range<i64>) -> Result<Vec<Leaf>> {
     let rows = log_leaves::table.filter(log_leaves::poll_id.eq(poll));
     let rows = rows.filter(log_leaves::idx.ge(range.start)).filter(log_leaves::idx.lt(range.end));
-    Ok(rows.order(log_leaves::idx).select(Leaf::as_select()).load(conn)?)
+    rows.order(log_leaves::idx).load(conn)
 }
 
 /// Returns the hashes of the leaves in `range`, ordered by index.
 pub fn hashes(conn: &mut Connection, poll: &PollId, range: Range<i64>) -> Result<Vec<String>> {
     let rows = log_leaves::table.filter(log_leaves::poll_id.eq(poll));
     let rows = rows.filter(log_leaves::idx.ge(range.start)).filter(log_leaves::idx.lt(range.end));
-    Ok(rows.order(log_leaves::idx).select(log_leaves::hash).load(conn)?)
+    rows.order(log_leaves::idx).select(log_leaves::hash).load(conn)
 }
 
 /// The Merkle roots of a range of tiles (256 leaves each), in order.
@@ -414,7 +396,7 @@ pub fn tile_roots(conn: &mut Connection, poll: &PollId, range: Range<i64>) -> Re
     let rows = log_tiles::table.filter(log_tiles::poll_id.eq(poll));
     let rows =
         rows.filter(log_tiles::number.ge(range.start)).filter(log_tiles::number.lt(range.end));
-    Ok(rows.order(log_tiles::number).select(log_tiles::hash).load(conn)?)
+    rows.order(log_tiles::number).select(log_tiles::hash).load(conn)
 }
 
 /// Returns a voter's participation row, if the voter has one.
@@ -423,8 +405,8 @@ pub fn participation(
     poll: &PollId,
     credential: &str,
 ) -> Result<Option<Participation>> {
-    let row = participation::table.find((poll, credential)).select(Participation::as_select());
-    Ok(row.first(conn).optional()?)
+    let row = participation::table.find((poll, credential));
+    row.first_optional(conn)
 }
 
 /// Returns the participation rows that exist for these voters, given as poll and credential. A
@@ -455,11 +437,9 @@ pub fn participations(
         let Some((poll, _)) = voters.first() else { continue };
         let credentials: Vec<&str> =
             voters.iter().map(|(_, credential)| credential.as_str()).collect();
-        let rows = participation::table
-            .filter(participation::poll_id.eq(poll))
-            .select(Participation::as_select());
+        let rows = participation::table.filter(participation::poll_id.eq(poll));
         let rows: Vec<Participation> =
-            load_where_in!(conn, rows, participation::credential, credentials.as_slice());
+            load_where_in!(conn, rows, participation::credential, credentials.as_slice())?;
         all.extend(rows);
     }
     Ok(all)
@@ -468,14 +448,14 @@ pub fn participations(
 /// Returns the participation rows of all of a poll's voters who have one.
 pub fn list_participations(conn: &mut Connection, poll: &PollId) -> Result<Vec<Participation>> {
     let rows = participation::table.filter(participation::poll_id.eq(poll));
-    Ok(rows.select(Participation::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The public credentials of all voters who took part.
 pub fn voted_credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = participation::table.filter(participation::poll_id.eq(poll));
     let rows = rows.filter(participation::ballots.gt(0).or(participation::paper_idx.is_not_null()));
-    Ok(rows.select(participation::credential).load(conn)?)
+    rows.select(participation::credential).load(conn)
 }
 
 /// The public credentials of the voters with a valid paper ballot.
@@ -483,16 +463,16 @@ pub fn paper_voter_credentials(conn: &mut Connection, poll: &PollId) -> Result<V
     let rows = participation::table
         .filter(participation::poll_id.eq(poll))
         .filter(participation::paper_idx.is_not_null());
-    Ok(rows.select(participation::credential).load(conn)?)
+    rows.select(participation::credential).load(conn)
 }
 
 /// Stores a voter's participation. `exists` says whether the row exists already.
 pub fn save_participation(conn: &mut Connection, row: &Participation, exists: bool) -> Result<()> {
     if exists {
         let old = participation::table.find((&row.poll_id, &row.credential));
-        diesel::update(old).set(row).execute(conn)?;
+        diesel::update(old).set(row).run(conn)?;
     } else {
-        diesel::insert_into(participation::table).values(row).execute(conn)?;
+        diesel::insert_into(participation::table).values(row).run(conn)?;
     }
     Ok(())
 }

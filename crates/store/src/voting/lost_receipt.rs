@@ -32,19 +32,18 @@ pub fn add(
 ) -> Result<()> {
     let row =
         (dsl::poll_id.eq(poll), dsl::digest.eq(digest), dsl::idx.eq(idx), dsl::receipt.eq(receipt));
-    diesel::insert_into(dsl::lost_receipts).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(dsl::lost_receipts).values(row).run(conn)
 }
 
 /// Returns the index of a receipt's log entry, if the receipt was submitted.
 pub fn find_log_index(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<i64>> {
-    Ok(dsl::lost_receipts.find((poll, digest)).select(dsl::idx).first(conn).optional()?)
+    dsl::lost_receipts.find((poll, digest)).select(dsl::idx).first_optional(conn)
 }
 
 /// Returns the receipts that are recorded in the first `size` log entries, in log order.
 pub fn list(conn: &mut Connection, poll: &PollId, size: i64) -> Result<Vec<String>> {
     let rows = dsl::lost_receipts.filter(dsl::poll_id.eq(poll)).filter(dsl::idx.lt(size));
-    Ok(rows.order(dsl::idx).select(dsl::receipt).load(conn)?)
+    rows.order(dsl::idx).select(dsl::receipt).load(conn)
 }
 
 /// Returns the number of submitted receipts, including pending ones.
@@ -63,18 +62,17 @@ pub fn add_pending_receipt(
     digest: &str,
     receipt: &str,
 ) -> Result<()> {
-    diesel::delete(held_receipts::table.find((poll, digest))).execute(conn)?;
+    diesel::delete(held_receipts::table.find((poll, digest))).run(conn)?;
     let row = (
         held_receipts::poll_id.eq(poll),
         held_receipts::digest.eq(digest),
         held_receipts::receipt.eq(receipt),
     );
-    diesel::insert_into(held_receipts::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(held_receipts::table).values(row).run(conn)
 }
 
 /// Removes the pending receipts and returns them.
 pub fn take_pending_receipts(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = held_receipts::table.filter(held_receipts::poll_id.eq(poll));
-    Ok(diesel::delete(rows).returning(held_receipts::receipt).load(conn)?)
+    diesel::delete(rows).returning(held_receipts::receipt).load(conn)
 }

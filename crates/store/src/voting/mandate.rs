@@ -34,8 +34,7 @@ table! {
 diesel::allow_tables_to_appear_in_same_query!(mandates, poll_voters);
 
 pub fn add(conn: &mut Connection, mandate: &Mandate) -> Result<()> {
-    diesel::insert_into(mandates::table).values(mandate).execute(conn)?;
-    Ok(())
+    diesel::insert_into(mandates::table).values(mandate).run(conn)
 }
 
 #[diesel::dsl::auto_type]
@@ -48,7 +47,7 @@ fn join_voters() -> _ {
 /// A poll's mandates with an id greater than `after`, each with its voter's building.
 pub fn list(conn: &mut Connection, poll: &PollId, after: &str) -> Result<Vec<(String, Mandate)>> {
     let rows = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::id.gt(after));
-    Ok(rows.order(mandates::id).select((poll_voters::building, Mandate::as_select())).load(conn)?)
+    rows.order(mandates::id).select((poll_voters::building, Mandate::as_select())).load(conn)
 }
 
 /// Returns the active `help` mandates of the voters with these credentials, as pairs of credential
@@ -67,23 +66,19 @@ pub fn list_help_mandates(
     let rows = help_mandates
         .filter(mandates::withdrawn_at.is_null())
         .filter(poll_voters::point.eq_any(credentials));
-    Ok(rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(conn)?)
+    rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(conn)
 }
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &MandateId) -> Result<Option<Mandate>> {
     let row = mandates::table.find(id).filter(mandates::poll_id.eq(poll));
-    Ok(row.select(Mandate::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// A voter's mandate that is not withdrawn.
 pub fn find_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Mandate>> {
     let row =
         mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::number.eq(number));
-    Ok(row
-        .filter(mandates::withdrawn_at.is_null())
-        .select(Mandate::as_select())
-        .first(conn)
-        .optional()?)
+    row.filter(mandates::withdrawn_at.is_null()).first_optional(conn)
 }
 
 /// Returns a poll's mandates of this kind, except those that were withdrawn.
@@ -93,13 +88,12 @@ pub fn list_by_kind(
     kind: MandateKind,
 ) -> Result<Vec<Mandate>> {
     let rows = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq(kind));
-    Ok(rows.filter(mandates::withdrawn_at.is_null()).select(Mandate::as_select()).load(conn)?)
+    rows.filter(mandates::withdrawn_at.is_null()).load(conn)
 }
 
 /// Records that a mandate was used to vote.
 pub fn mark_used(conn: &mut Connection, id: &MandateId, now: Timestamp) -> Result<()> {
-    diesel::update(mandates::table.find(id)).set(mandates::used_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(mandates::table.find(id)).set(mandates::used_at.eq(now)).run(conn)
 }
 
 /// Withdraws a mandate. Returns false if it was already used or withdrawn.

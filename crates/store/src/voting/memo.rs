@@ -25,14 +25,13 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, memo: &Memo) -> Result<()> {
-    diesel::insert_into(memos::table).values(memo).execute(conn)?;
-    Ok(())
+    diesel::insert_into(memos::table).values(memo).run(conn)
 }
 
 /// A poll's memos of a kind, oldest first.
 pub fn list(conn: &mut Connection, poll: &PollId, kind: MemoKind) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq(poll)).filter(memos::kind.eq(kind));
-    Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
+    rows.order(memos::place).load(conn)
 }
 
 /// Like [`list`], but for several polls.
@@ -42,15 +41,14 @@ pub fn list_for_polls(
     kind: MemoKind,
 ) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
-    Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
+    rows.order(memos::place).load(conn)
 }
 
 /// The polls that have a memo of this kind.
 pub fn list_poll_ids(conn: &mut Connection, kind: MemoKind) -> Result<Vec<PollId>> {
-    Ok(memos::table.filter(memos::kind.eq(kind)).select(memos::poll_id).distinct().load(conn)?)
+    memos::table.filter(memos::kind.eq(kind)).select(memos::poll_id).distinct().load(conn)
 }
 
 pub fn remove(conn: &mut Connection, id: &MemoId) -> Result<()> {
-    diesel::delete(memos::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(memos::table.find(id)).run(conn)
 }

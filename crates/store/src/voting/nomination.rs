@@ -49,8 +49,7 @@ table! {
 
 /// Inserts a nomination. Returns `StoreError::Duplicate` if its number is already taken.
 pub fn add(conn: &mut Connection, nomination: &Nomination) -> Result<()> {
-    diesel::insert_into(nominations::table).values(nomination).execute(conn)?;
-    Ok(())
+    diesel::insert_into(nominations::table).values(nomination).run(conn)
 }
 
 pub fn by_id(
@@ -59,7 +58,7 @@ pub fn by_id(
     id: &NominationId,
 ) -> Result<Option<Nomination>> {
     let row = nominations::table.find(id).filter(nominations::poll_id.eq(poll));
-    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds a nomination by number and digest of the secret. Both have to match.
@@ -67,7 +66,7 @@ pub fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Op
     let row = nominations::table
         .filter(nominations::number.eq(number))
         .filter(nominations::secret_digest.eq(digest));
-    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Lists the later copies of a nomination, newest first. They share its secret.
@@ -76,15 +75,11 @@ pub fn list_copies(conn: &mut Connection, original: &Nomination) -> Result<Vec<N
         .filter(nominations::secret_digest.eq(&original.secret_digest))
         .filter(nominations::id.gt(&original.id))
         .order(nominations::id.desc());
-    Ok(rows.select(Nomination::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nomination>> {
-    Ok(nominations::table
-        .filter(nominations::number.eq(number))
-        .select(Nomination::as_select())
-        .first(conn)
-        .optional()?)
+    nominations::table.filter(nominations::number.eq(number)).first_optional(conn)
 }
 
 /// A right holder's nominations in a community's public polls, newest first, each with its poll's
@@ -96,7 +91,7 @@ pub fn list_public_by_holder(
 ) -> Result<Vec<(Nomination, String)>> {
     let rows =
         nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
-    let rows: Vec<Nomination> = rows.select(Nomination::as_select()).load(conn)?;
+    let rows: Vec<Nomination> = rows.load(conn)?;
     if rows.is_empty() {
         return Ok(Vec::new());
     }
@@ -146,7 +141,7 @@ pub fn page(
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_null())
         .filter(nominations::id.gt(after));
-    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+    rows.order(nominations::id).limit(limit).load(conn)
 }
 
 /// Like [`page`], for the unchecked forms that were not withdrawn.
@@ -161,7 +156,7 @@ pub fn page_forms(
         .filter(nominations::form_queue.is_not_null())
         .filter(nominations::content.is_not_null())
         .filter(nominations::id.gt(after));
-    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+    rows.order(nominations::id).limit(limit).load(conn)
 }
 
 /// Counts a poll's unchecked forms with this status.
@@ -170,12 +165,9 @@ pub fn count_forms(conn: &mut Connection, poll: &PollId, status: NominationStatu
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_not_null())
         .filter(nominations::standing.eq(status));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&NominationId]) -> Result<Vec<Nomination>> {
-    Ok(nominations::table
-        .filter(nominations::id.eq_any(ids.iter().copied()))
-        .select(Nomination::as_select())
-        .load(conn)?)
+    nominations::table.filter(nominations::id.eq_any(ids.iter().copied())).load(conn)
 }

@@ -65,19 +65,18 @@ diesel::allow_tables_to_appear_in_same_query!(notices, postings);
 diesel::allow_tables_to_appear_in_same_query!(notices, polls);
 
 pub fn add(conn: &mut Connection, notice: &Notice) -> Result<()> {
-    diesel::insert_into(notices::table).values(notice).execute(conn)?;
-    Ok(())
+    diesel::insert_into(notices::table).values(notice).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &NoticeId) -> Result<Option<Notice>> {
     let row = notices::table.find(id).filter(notices::poll_id.eq(poll));
-    Ok(row.select(Notice::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// The frozen notice with this digest.
 pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Notice>> {
     let row = notices::table.filter(notices::digest.eq(digest));
-    Ok(row.select(Notice::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Returns a page of a poll's notices with an id greater than `after`, oldest first. `only_frozen`
@@ -90,11 +89,11 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<Notice>> {
     let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::id.gt(after));
-    let rows = rows.order(notices::id).limit(limit).select(Notice::as_select());
+    let rows = rows.order(notices::id).limit(limit);
     if only_frozen {
-        Ok(rows.filter(notices::digest.is_not_null()).load(conn)?)
+        rows.filter(notices::digest.is_not_null()).load(conn)
     } else {
-        Ok(rows.load(conn)?)
+        rows.load(conn)
     }
 }
 
@@ -113,10 +112,7 @@ pub fn list_frozen_with_postings(
     let rows = postings::table
         .filter(postings::notice_id.eq_any(frozen().select(notices::id)))
         .order(postings::id);
-    Ok((
-        frozen().select(Notice::as_select()).load(conn)?,
-        rows.select(Posting::as_select()).load(conn)?,
-    ))
+    Ok((frozen().load(conn)?, rows.load(conn)?))
 }
 
 /// A frozen notice without its text.
@@ -150,7 +146,7 @@ pub fn list_frozen(conn: &mut Connection, community: &CommunityId) -> Result<Vec
         notices::kind,
         notices::corrects,
     );
-    Ok(rows.select(columns).load(conn)?)
+    rows.select(columns).load(conn)
 }
 
 /// Whether another poll of the community has a frozen notice of this kind.
@@ -169,24 +165,20 @@ pub fn is_frozen_in_other_poll(
     Ok(rows
         .filter(notices::digest.is_not_null())
         .select(notices::id)
-        .first::<String>(conn)
-        .optional()?
+        .first_optional::<String>(conn)?
         .is_some())
 }
 
 /// A poll's newest notice.
 pub fn latest(conn: &mut Connection, poll: &PollId) -> Result<Option<Notice>> {
     let rows = notices::table.filter(notices::poll_id.eq(poll)).order(notices::id.desc());
-    Ok(rows.select(Notice::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// Digests of the frozen notices that correct this one.
 pub fn corrections(conn: &mut Connection, digest: &str) -> Result<Vec<String>> {
     let rows = notices::table.filter(notices::corrects.eq(digest)).order(notices::id);
-    Ok(rows
-        .filter(notices::digest.is_not_null())
-        .select(notices::digest.assume_not_null())
-        .load(conn)?)
+    rows.filter(notices::digest.is_not_null()).select(notices::digest.assume_not_null()).load(conn)
 }
 
 /// Updates a draft's text and locations, unless it was changed since `notice.version`. Returns
@@ -248,8 +240,7 @@ pub fn discard(conn: &mut Connection, id: &NoticeId, version: i64) -> Result<boo
 }
 
 pub fn add_posting(conn: &mut Connection, posting: &Posting) -> Result<()> {
-    diesel::insert_into(postings::table).values(posting).execute(conn)?;
-    Ok(())
+    diesel::insert_into(postings::table).values(posting).run(conn)
 }
 
 /// Returns a page of a notice's postings with an id greater than `after`, oldest first.
@@ -261,7 +252,7 @@ pub fn postings(
 ) -> Result<Vec<Posting>> {
     let rows =
         postings::table.filter(postings::notice_id.eq(notice)).filter(postings::id.gt(after));
-    Ok(rows.order(postings::id).limit(limit).select(Posting::as_select()).load(conn)?)
+    rows.order(postings::id).limit(limit).load(conn)
 }
 
 pub fn posting(
@@ -270,5 +261,5 @@ pub fn posting(
     id: &PostingId,
 ) -> Result<Option<Posting>> {
     let row = postings::table.find(id).filter(postings::notice_id.eq(notice));
-    Ok(row.select(Posting::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }

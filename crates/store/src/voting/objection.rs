@@ -111,24 +111,23 @@ pub fn reserve_next_number(conn: &mut Connection, poll: &PollId) -> Result<Optio
     let update = diesel::update(poll_counters::table.find(poll))
         .set(poll_counters::next_objection.eq(plus_one(poll_counters::next_objection)))
         .returning(poll_counters::next_objection);
-    let next: Option<i64> = update.get_result(conn).optional()?;
+    let next: Option<i64> = update.get_optional(conn)?;
     Ok(next.map(|next| next.saturating_sub(1)))
 }
 
 pub fn add(conn: &mut Connection, objection: &Objection) -> Result<()> {
-    diesel::insert_into(objections::table).values(objection).execute(conn)?;
-    Ok(())
+    diesel::insert_into(objections::table).values(objection).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &ObjectionId) -> Result<Option<Objection>> {
-    Ok(objections::table.find(id).select(Objection::as_select()).first(conn).optional()?)
+    objections::table.find(id).first_optional(conn)
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Objection>> {
     let row = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::number.eq(number));
-    Ok(row.select(Objection::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Returns a page of objections after number `after`. `answered` selects only answered or only
@@ -144,13 +143,12 @@ pub fn page(
         .filter(objections::poll_id.eq(poll))
         .filter(objections::number.gt(after))
         .order(objections::number)
-        .limit(limit)
-        .select(Objection::as_select());
-    Ok(match answered {
-        None => rows.load(conn)?,
-        Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn)?,
-        Some(false) => rows.filter(objections::answered_at.is_null()).load(conn)?,
-    })
+        .limit(limit);
+    match answered {
+        None => rows.load(conn),
+        Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn),
+        Some(false) => rows.filter(objections::answered_at.is_null()).load(conn),
+    }
 }
 
 /// Lists the objections that were upheld in full or in part, oldest first.
@@ -158,7 +156,7 @@ pub fn list_upheld(conn: &mut Connection, poll: &PollId) -> Result<Vec<Objection
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::decision.eq_any(upholding_decisions()));
-    let mut rows = rows.select(Objection::as_select()).load(conn)?;
+    let mut rows = rows.load(conn)?;
 
     // With `ORDER BY`, SQLite would choose the index of numbers and read every objection.
     rows.sort_by_key(|row: &Objection| row.number);
@@ -175,7 +173,7 @@ pub fn list_miscount_flags(conn: &mut Connection, poll: &PollId) -> Result<BTree
 }
 
 pub fn load_finding(conn: &mut Connection, id: &ObjectionId) -> Result<FindingRow> {
-    Ok(findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)?)
+    findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)
 }
 
 /// Maps the number of each upheld objection to its finding.
@@ -190,8 +188,7 @@ pub fn list_findings(conn: &mut Connection, poll: &PollId) -> Result<BTreeMap<i6
 pub fn save_finding(conn: &mut Connection, id: &ObjectionId, finding: &FindingRow) -> Result<()> {
     let change =
         (findings::named_voters.eq(&finding.named_voters), findings::miscount.eq(finding.miscount));
-    diesel::update(findings::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(findings::table.find(id)).set(change).run(conn)
 }
 
 /// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it
@@ -220,8 +217,7 @@ pub fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()>
         objections::answered_at.eq(objection.answered_at),
         objections::version.eq(plus_one(objections::version)),
     );
-    diesel::update(objections::table.find(&objection.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(objections::table.find(&objection.id)).set(change).run(conn)
 }
 
 /// Number of unanswered objections with one of these topics.
@@ -234,7 +230,7 @@ pub fn count_unanswered(
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::answered_at.is_null());
-    Ok(rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)?)
+    rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)
 }
 
 /// The newest unanswered objections with this topic and masked name.
@@ -250,11 +246,7 @@ pub fn newest_unanswered(
         .filter(objections::answered_at.is_null());
     let rows =
         rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
-    Ok(rows
-        .order(objections::number.desc())
-        .limit(limit)
-        .select(Objection::as_select())
-        .load(conn)?)
+    rows.order(objections::number.desc()).limit(limit).load(conn)
 }
 
 /// Overwrites the objector's data and the text with the given encrypted values, and clears the
@@ -265,7 +257,6 @@ pub fn erase(conn: &mut Connection, id: &ObjectionId, person: &str, text: &str) 
         objections::text.eq(text),
         objections::masked_name.eq("**"),
     );
-    diesel::update(objections::table.find(id)).set(change).execute(conn)?;
-    diesel::update(findings::table.find(id)).set(findings::named_voters.eq("[]")).execute(conn)?;
-    Ok(())
+    diesel::update(objections::table.find(id)).set(change).run(conn)?;
+    diesel::update(findings::table.find(id)).set(findings::named_voters.eq("[]")).run(conn)
 }

@@ -43,12 +43,11 @@ pub struct CredentialFiles {
 
 /// Inserts an opening. Returns `StoreError::Duplicate` if the poll already has one.
 pub fn add(conn: &mut Connection, opening: &Opening, lists: &CredentialFiles) -> Result<()> {
-    diesel::insert_into(openings::table).values((opening, lists)).execute(conn)?;
-    Ok(())
+    diesel::insert_into(openings::table).values((opening, lists)).run(conn)
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Opening>> {
-    Ok(openings::table.find(poll).select(Opening::as_select()).first(conn).optional()?)
+    openings::table.find(poll).select(Opening::as_select()).first_optional(conn)
 }
 
 /// Like [`find`], for a poll that must have an opening.
@@ -60,28 +59,23 @@ pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Opening> {
 /// `election.json`.
 pub fn file(conn: &mut Connection, poll: &PollId, name: &str) -> Result<Option<String>> {
     let row = openings::table.find(poll);
-    let text = match name {
-        "opening.json" => row.select(openings::opening).first(conn),
-        "election.json" => row.select(openings::election).first(conn),
-        "trustees.json" => row.select(openings::trustees).first(conn),
-        "people.json" => row.select(openings::people).first(conn),
-        "area.json" => row.select(openings::area).first(conn),
-        _ => return Ok(None),
-    };
-    Ok(text.optional()?)
+    match name {
+        "opening.json" => row.select(openings::opening).first_optional(conn),
+        "election.json" => row.select(openings::election).first_optional(conn),
+        "trustees.json" => row.select(openings::trustees).first_optional(conn),
+        "people.json" => row.select(openings::people).first_optional(conn),
+        "area.json" => row.select(openings::area).first_optional(conn),
+        _ => Ok(None),
+    }
 }
 
 pub fn is_prepared(conn: &mut Connection, poll: &PollId) -> Result<bool> {
-    Ok(diesel::select(diesel::dsl::exists(openings::table.find(poll))).get_result(conn)?)
+    diesel::select(diesel::dsl::exists(openings::table.find(poll))).get_result(conn)
 }
 
 /// The announced `package.json`.
 pub fn package(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
-    Ok(announced_packages::table
-        .find(poll)
-        .select(announced_packages::package)
-        .first(conn)
-        .optional()?)
+    announced_packages::table.find(poll).select(announced_packages::package).first_optional(conn)
 }
 
 /// Like [`package`], for an announced poll.

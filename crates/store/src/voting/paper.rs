@@ -134,14 +134,13 @@ table! {
 
 /// Inserts a paper that is not issued yet.
 pub fn add(conn: &mut Connection, paper: &Paper) -> Result<()> {
-    diesel::insert_into(papers::table).values(paper).execute(conn)?;
-    Ok(())
+    diesel::insert_into(papers::table).values(paper).run(conn)
 }
 
 /// All papers of a poll, in the order in which they were printed.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Paper>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).order(papers::id);
-    Ok(rows.select(Paper::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Returns up to `limit` paper ballots of a poll with an id greater than `after`.
@@ -151,12 +150,12 @@ pub fn page(conn: &mut Connection, poll: &PollId, after: &str, limit: i64) -> Re
         .filter(papers::id.gt(after))
         .order(papers::id)
         .limit(limit);
-    Ok(rows.select(Paper::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Number of a poll's papers.
 pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    Ok(papers::table.filter(papers::poll_id.eq(poll)).count().get_result(conn)?)
+    papers::table.filter(papers::poll_id.eq(poll)).count().get_result(conn)
 }
 
 /// Returns up to `limit` paper ballots that are not issued yet, in print order.
@@ -166,13 +165,13 @@ pub fn list_unused_papers(conn: &mut Connection, poll: &PollId, limit: i64) -> R
         .filter(papers::number.is_null())
         .order(papers::id)
         .limit(limit);
-    Ok(rows.select(Paper::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Returns all paper ballots of a voter, oldest first.
 pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Vec<Paper>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq(number));
-    Ok(rows.order((papers::issued_at, papers::id)).select(Paper::as_select()).load(conn)?)
+    rows.order((papers::issued_at, papers::id)).load(conn)
 }
 
 /// The voter's number and the time of each paper ballot that was handed to one of these voters.
@@ -192,12 +191,12 @@ pub fn list_hand_overs(
 }
 
 pub fn by_id(conn: &mut Connection, id: &PaperId) -> Result<Option<Paper>> {
-    Ok(papers::table.find(id).select(Paper::as_select()).first(conn).optional()?)
+    papers::table.find(id).first_optional(conn)
 }
 
 pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Paper>> {
     let row = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::digest.eq(digest));
-    Ok(row.select(Paper::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Issues a paper to a voter. Returns false if it was issued already.
@@ -231,14 +230,13 @@ pub fn mark_handed_over(
 /// Records the return of an issued paper, replacing any earlier verdict on it.
 pub fn mark_returned(conn: &mut Connection, id: &PaperId, change: &PaperReturn) -> Result<()> {
     let fate = papers::fate.eq(PaperStatus::from_reason(change.because));
-    diesel::update(papers::table.find(id)).set((change, fate)).execute(conn)?;
-    Ok(())
+    diesel::update(papers::table.find(id)).set((change, fate)).run(conn)
 }
 
 /// Lists the papers that were returned but do not count, by voter.
 pub fn list_uncounted(conn: &mut Connection, poll: &PollId) -> Result<Vec<Paper>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::because.is_not_null());
-    Ok(rows.order((papers::number, papers::id)).select(Paper::as_select()).load(conn)?)
+    rows.order((papers::number, papers::id)).load(conn)
 }
 
 /// Takes an accepted paper out of the count, and frees its log entry for another paper.
@@ -250,8 +248,7 @@ pub fn set_aside(conn: &mut Connection, id: &PaperId, reason: InvalidReason) -> 
         papers::serial_digest.eq(None::<String>),
         papers::attested_by.eq(None::<String>),
     );
-    diesel::update(papers::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(papers::table.find(id)).set(change).run(conn)
 }
 
 /// Lists the papers of the voters with numbers in `from..=to` in the order of their issue, each as
@@ -265,13 +262,13 @@ pub fn list_issued_in_range(
     let rows =
         papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.between(from, to));
     let columns = (papers::number.assume_not_null(), papers::handed_at.is_not_null(), papers::fate);
-    Ok(rows.order(papers::issued_at).select(columns).load(conn)?)
+    rows.order(papers::issued_at).select(columns).load(conn)
 }
 
 /// Counts the papers that were issued and have not been returned.
 pub fn count_outstanding(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.is_not_null());
-    Ok(rows.filter(papers::returned_at.is_null()).count().get_result(conn)?)
+    rows.filter(papers::returned_at.is_null()).count().get_result(conn)
 }
 
 /// Counts the unreturned papers that an account handed out, or issued if nobody recorded a hand-out.
@@ -285,20 +282,20 @@ pub fn count_outstanding_from(
         .filter(papers::poll_id.eq(poll))
         .filter(papers::returned_at.is_null())
         .filter(papers::handed_by.eq(account).or(only_issued));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 /// The state of the count, if it has begun.
 pub fn find_count(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
-    Ok(paper_counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
+    paper_counts::table.find(poll).first_optional(conn)
 }
 
 /// Stores the state of the count. `exists` says whether the row exists already.
 pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<()> {
     if exists {
-        diesel::update(paper_counts::table.find(&count.poll_id)).set(count).execute(conn)?;
+        diesel::update(paper_counts::table.find(&count.poll_id)).set(count).run(conn)?;
     } else {
-        diesel::insert_into(paper_counts::table).values(count).execute(conn)?;
+        diesel::insert_into(paper_counts::table).values(count).run(conn)?;
     }
     Ok(())
 }
@@ -306,8 +303,7 @@ pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<
 /// Inserts a teller's totals. Returns `StoreError::Duplicate` if the teller already entered totals
 /// in this round.
 pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
-    diesel::insert_into(paper_tallies::table).values(tally).execute(conn)?;
-    Ok(())
+    diesel::insert_into(paper_tallies::table).values(tally).run(conn)
 }
 
 /// Erases the totals of this round and of all later ones, but keeps who entered them and when.
@@ -317,14 +313,14 @@ pub fn erase_totals_from(conn: &mut Connection, poll: &PollId, round: i64) -> Re
         .filter(paper_tallies::round.ge(round));
 
     guards::disable_triggers(conn)?;
-    diesel::update(rows).set(paper_tallies::content.eq("[]")).execute(conn)?;
+    diesel::update(rows).set(paper_tallies::content.eq("[]")).run(conn)?;
     guards::enable_triggers(conn)
 }
 
 /// The last round in which anybody entered totals.
 pub fn find_last_round(conn: &mut Connection, poll: &PollId) -> Result<Option<i64>> {
     let rows = paper_tallies::table.filter(paper_tallies::poll_id.eq(poll));
-    Ok(rows.select(diesel::dsl::max(paper_tallies::round)).first(conn)?)
+    rows.select(diesel::dsl::max(paper_tallies::round)).first(conn)
 }
 
 /// The totals entered in a round, oldest first.
@@ -333,5 +329,5 @@ pub fn tallies(conn: &mut Connection, poll: &PollId, round: i64) -> Result<Vec<T
         .filter(paper_tallies::poll_id.eq(poll))
         .filter(paper_tallies::round.eq(round));
     let rows = rows.order((paper_tallies::entered_at, paper_tallies::account_id));
-    Ok(rows.select(Tally::as_select()).load(conn)?)
+    rows.load(conn)
 }

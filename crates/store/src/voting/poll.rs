@@ -62,12 +62,11 @@ diesel::table! {
 diesel::allow_tables_to_appear_in_same_query!(polls, communities);
 
 pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
-    diesel::insert_into(polls::table).values(poll).execute(conn)?;
-    Ok(())
+    diesel::insert_into(polls::table).values(poll).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &PollId) -> Result<Option<Poll>> {
-    Ok(polls::table.find(id).select(Poll::as_select()).first(conn).optional()?)
+    polls::table.find(id).first_optional(conn)
 }
 
 /// Like [`by_id`], for an id that another row refers to.
@@ -81,7 +80,7 @@ pub fn get(conn: &mut Connection, id: &PollId) -> Result<Poll> {
 /// here because the transaction may go on to change the roll or the committee.
 pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
     let community_id: Option<CommunityId> =
-        polls::table.find(id).select(polls::community_id).first(conn).optional()?;
+        polls::table.find(id).select(polls::community_id).first_optional(conn)?;
     let Some(community_id) = community_id else { return Ok(false) };
     community::lock(conn, &community_id)?;
 
@@ -94,7 +93,7 @@ pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
 }
 
 pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<PollId>> {
-    Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
+    polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)
 }
 
 pub fn ids_in_phases(
@@ -103,7 +102,7 @@ pub fn ids_in_phases(
     phases: &[Phase],
 ) -> Result<Vec<PollId>> {
     let rows = polls::table.filter(polls::community_id.eq(community));
-    Ok(rows.filter(polls::state.eq_any(phases.to_vec())).select(polls::id).load(conn)?)
+    rows.filter(polls::state.eq_any(phases.to_vec())).select(polls::id).load(conn)
 }
 
 /// Whether another poll of the community has the same title, and is public and not yet final or
@@ -137,13 +136,12 @@ pub fn page(
                 .or(polls::created_at.eq(after.at).and(polls::id.gt(after.id))),
         )
         .order((polls::created_at, polls::id))
-        .limit(limit)
-        .select(Poll::as_select());
+        .limit(limit);
 
     if only_public {
-        return Ok(rows.filter(polls::public_since.is_not_null()).load(conn)?);
+        return rows.filter(polls::public_since.is_not_null()).load(conn);
     }
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// A row in the list of public polls.
@@ -174,10 +172,10 @@ pub fn public_page(
         .limit(limit)
         .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));
 
-    let Some(search) = search else { return Ok(rows.load(conn)?) };
+    let Some(search) = search else { return rows.load(conn) };
     let matches_search =
         matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search));
-    Ok(rows.filter(matches_search.or(communities::id.eq_any(&search.communities))).load(conn)?)
+    rows.filter(matches_search.or(communities::id.eq_any(&search.communities))).load(conn)
 }
 
 /// Updates a poll, unless it was changed since `poll.version`. Returns whether it was updated.

@@ -17,18 +17,17 @@ table! {
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollAgenda>> {
-    Ok(poll_agendas::table.find(poll).select(PollAgenda::as_select()).first(conn).optional()?)
+    poll_agendas::table.find(poll).first_optional(conn)
 }
 
 /// Returns the id and scope of each given poll that has an agenda row.
 pub fn list_scopes(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, String)>> {
     let rows = poll_agendas::table.select((poll_agendas::poll_id, poll_agendas::extent));
-    Ok(load_where_in!(conn, rows, poll_agendas::poll_id, polls))
+    load_where_in!(conn, rows, poll_agendas::poll_id, polls)
 }
 
 /// Inserts or replaces a poll's row. The caller must have created or locked the poll.
 pub fn set(conn: &mut Connection, agenda: &PollAgenda) -> Result<()> {
-    diesel::delete(poll_agendas::table.find(&agenda.poll_id)).execute(conn)?;
-    diesel::insert_into(poll_agendas::table).values(agenda).execute(conn)?;
-    Ok(())
+    diesel::delete(poll_agendas::table.find(&agenda.poll_id)).run(conn)?;
+    diesel::insert_into(poll_agendas::table).values(agenda).run(conn)
 }

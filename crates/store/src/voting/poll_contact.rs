@@ -21,14 +21,14 @@ table! {
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollContact>> {
-    Ok(poll_contacts::table.find(poll).select(PollContact::as_select()).first(conn).optional()?)
+    poll_contacts::table.find(poll).first_optional(conn)
 }
 
 /// Sets or replaces the contact. The caller must have locked the poll.
 pub fn set(conn: &mut Connection, contact: &PollContact) -> Result<()> {
     let row = poll_contacts::table.find(&contact.poll_id);
     if diesel::update(row).set(contact).execute(conn)? == 0 {
-        diesel::insert_into(poll_contacts::table).values(contact).execute(conn)?;
+        diesel::insert_into(poll_contacts::table).values(contact).run(conn)?;
     }
     Ok(())
 }

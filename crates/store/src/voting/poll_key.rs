@@ -34,12 +34,11 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, key: &PollKey) -> Result<()> {
-    diesel::insert_into(poll_keys::table).values(key).execute(conn)?;
-    Ok(())
+    diesel::insert_into(poll_keys::table).values(key).run(conn)
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId, purpose: Purpose) -> Result<Option<PollKey>> {
     let rows =
         poll_keys::table.filter(poll_keys::poll_id.eq(poll)).filter(poll_keys::purpose.eq(purpose));
-    Ok(rows.select(PollKey::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }

@@ -52,7 +52,7 @@ impl Origin {
 /// The origins of those of the polls that have a row.
 pub fn list(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, Origin)>> {
     let rows = poll_origins::table.select((poll_origins::poll_id, Origin::as_select()));
-    Ok(load_where_in!(conn, rows, poll_origins::poll_id, polls))
+    load_where_in!(conn, rows, poll_origins::poll_id, polls)
 }
 
 /// The polls that follow `earlier` for this purpose, including cancelled ones.
@@ -64,7 +64,7 @@ pub fn list_sequels(
     let rows = poll_origins::table
         .filter(poll_origins::follows.eq(earlier))
         .filter(poll_origins::purpose.eq(purpose));
-    Ok(rows.order(poll_origins::poll_id).select(poll_origins::poll_id).load(conn)?)
+    rows.order(poll_origins::poll_id).select(poll_origins::poll_id).load(conn)
 }
 
 /// The origin of a poll. A poll without a row has the default.
@@ -72,15 +72,13 @@ pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Origin> {
     Ok(poll_origins::table
         .find(poll)
         .select(Origin::as_select())
-        .first(conn)
-        .optional()?
+        .first_optional(conn)?
         .unwrap_or_default())
 }
 
 /// Sets or replaces the origin. The caller must have locked or just created the poll.
 pub fn set(conn: &mut Connection, poll: &PollId, origin: &Origin) -> Result<()> {
-    diesel::delete(poll_origins::table.find(poll)).execute(conn)?;
+    diesel::delete(poll_origins::table.find(poll)).run(conn)?;
     let row = (poll_origins::poll_id.eq(poll), origin);
-    diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(poll_origins::table).values(row).run(conn)
 }

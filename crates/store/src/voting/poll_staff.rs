@@ -34,7 +34,7 @@ diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 /// Inserts an appointment. The poll must be locked. Returns `StoreError::Duplicate` if the account
 /// has this role already.
 pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
-    diesel::insert_into(poll_staff::table).values(appointment).execute(conn)?;
+    diesel::insert_into(poll_staff::table).values(appointment).run(conn)?;
 
     if poll_offices::table
         .find((&appointment.poll_id, &appointment.role))
@@ -46,7 +46,7 @@ pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
             poll_offices::poll_id.eq(&appointment.poll_id),
             poll_offices::role.eq(&appointment.role),
         );
-        diesel::insert_into(poll_offices::table).values(row).execute(conn)?;
+        diesel::insert_into(poll_offices::table).values(row).run(conn)?;
     }
     Ok(())
 }
@@ -58,11 +58,10 @@ pub fn assigned_roles(
     poll: &PollId,
 ) -> Result<Vec<Role>> {
     let rows = poll_offices::table.inner_join(polls::table.on(polls::id.eq(poll_offices::poll_id)));
-    Ok(rows
-        .filter(polls::id.eq(poll))
+    rows.filter(polls::id.eq(poll))
         .filter(polls::community_id.eq(community))
         .select(poll_offices::role)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// The polls of all communities in which an account has this role.
@@ -74,14 +73,14 @@ pub fn polls_by_account(
     let rows = poll_staff::table
         .filter(poll_staff::account_id.eq(account))
         .filter(poll_staff::role.eq(role));
-    Ok(rows.order(poll_staff::poll_id).select(poll_staff::poll_id).load(conn)?)
+    rows.order(poll_staff::poll_id).select(poll_staff::poll_id).load(conn)
 }
 
 pub fn list(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<Vec<Appointment>> {
     let rows = poll_staff::table
         .filter(poll_staff::poll_id.eq(poll))
         .filter(poll_staff::account_id.eq(account));
-    Ok(rows.order(poll_staff::role).select(Appointment::as_select()).load(conn)?)
+    rows.order(poll_staff::role).load(conn)
 }
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
@@ -102,7 +101,7 @@ pub fn page(
         .order((poll_staff::account_id, poll_staff::role))
         .limit(limit)
         .select((Appointment::as_select(), accounts::name));
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// Removes an appointment. Returns whether there was one.

@@ -71,15 +71,14 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, step: &Step) -> Result<()> {
-    diesel::insert_into(poll_steps::table).values(step).execute(conn)?;
-    Ok(())
+    diesel::insert_into(poll_steps::table).values(step).run(conn)
 }
 
 /// Returns a page of a poll's steps with a number greater than `after`.
 pub fn page(conn: &mut Connection, poll: &PollId, after: i64, limit: i64) -> Result<Vec<Step>> {
     let rows =
         poll_steps::table.filter(poll_steps::poll_id.eq(poll)).filter(poll_steps::seq.gt(after));
-    Ok(rows.order(poll_steps::seq).limit(limit).select(Step::as_select()).load(conn)?)
+    rows.order(poll_steps::seq).limit(limit).load(conn)
 }
 
 /// When a poll became final or was cancelled.
@@ -87,5 +86,5 @@ pub fn ended_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Timestamp
     let rows = poll_steps::table
         .filter(poll_steps::poll_id.eq(poll))
         .filter(poll_steps::state.eq_any([Phase::Final, Phase::Cancelled]));
-    Ok(rows.select(diesel::dsl::min(poll_steps::at)).first(conn)?)
+    rows.select(diesel::dsl::min(poll_steps::at)).first(conn)
 }

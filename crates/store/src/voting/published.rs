@@ -33,8 +33,7 @@ table! {
 /// Publishes a roll. Replaces an earlier one.
 pub fn publish_roll(conn: &mut Connection, roll: &PublishedRoll) -> Result<()> {
     unpublish_roll(conn, &roll.poll_id)?;
-    diesel::insert_into(published_rolls::table).values(roll).execute(conn)?;
-    Ok(())
+    diesel::insert_into(published_rolls::table).values(roll).run(conn)
 }
 
 /// Replaces the published roll with a corrected one. The end of the publication period does not
@@ -42,8 +41,7 @@ pub fn publish_roll(conn: &mut Connection, roll: &PublishedRoll) -> Result<()> {
 pub fn correct_roll(conn: &mut Connection, poll: &PollId, masked: &str) -> Result<()> {
     diesel::update(published_rolls::table.find(poll))
         .set(published_rolls::masked.eq(masked))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// When a poll's roll was published, and until when it is public. Does not load the roll, which is
@@ -55,30 +53,24 @@ pub fn roll_publication_period(
     let row = published_rolls::table
         .find(poll)
         .select((published_rolls::published_at, published_rolls::shown_until));
-    Ok(row.first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// The published roll as canonical JSON.
 pub fn roll(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
-    Ok(published_rolls::table.find(poll).select(published_rolls::masked).first(conn).optional()?)
+    published_rolls::table.find(poll).select(published_rolls::masked).first_optional(conn)
 }
 
 /// Ends the publication of the roll, if there is one.
 pub fn unpublish_roll(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    diesel::delete(published_rolls::table.find(poll)).execute(conn)?;
-    Ok(())
+    diesel::delete(published_rolls::table.find(poll)).run(conn)
 }
 
 /// Stores the announced package. Each poll has only one.
 pub fn save_package(conn: &mut Connection, package: &AnnouncedPackage) -> Result<()> {
-    diesel::insert_into(announced_packages::table).values(package).execute(conn)?;
-    Ok(())
+    diesel::insert_into(announced_packages::table).values(package).run(conn)
 }
 
 pub fn package(conn: &mut Connection, poll: &PollId) -> Result<Option<AnnouncedPackage>> {
-    Ok(announced_packages::table
-        .find(poll)
-        .select(AnnouncedPackage::as_select())
-        .first(conn)
-        .optional()?)
+    announced_packages::table.find(poll).first_optional(conn)
 }

@@ -25,9 +25,8 @@ diesel::table! {
 
 /// Inserts a one-time secret and deletes expired ones.
 pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Timestamp) -> Result<()> {
-    diesel::delete(releases::table.filter(releases::expires_at.le(now))).execute(conn)?;
-    diesel::insert_into(releases::table).values(release).execute(conn)?;
-    Ok(())
+    diesel::delete(releases::table.filter(releases::expires_at.le(now))).run(conn)?;
+    diesel::insert_into(releases::table).values(release).run(conn)
 }
 
 /// Consumes a slip's one-time secret. If calls run concurrently, only one returns true.
@@ -43,7 +42,7 @@ pub fn consume(conn: &mut Connection, id: &str, slip: &SlipId, now: Timestamp) -
 pub fn delete_by_slips(conn: &mut Connection, slips: &[&SlipId]) -> Result<()> {
     for slips in slips.chunks(BATCH_SIZE) {
         diesel::delete(releases::table.filter(releases::slip_id.eq_any(slips.iter().copied())))
-            .execute(conn)?;
+            .run(conn)?;
     }
     Ok(())
 }

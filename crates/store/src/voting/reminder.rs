@@ -27,8 +27,7 @@ diesel::table! {
 }
 
 pub fn add_stair_reminder(conn: &mut Connection, row: &StairReminder) -> Result<()> {
-    diesel::insert_into(stair_reminders::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(stair_reminders::table).values(row).run(conn)
 }
 
 /// The reminders of all stairwells, oldest first.
@@ -36,14 +35,13 @@ pub fn list_stair_reminders(conn: &mut Connection, poll: &PollId) -> Result<Vec<
     let rows = stair_reminders::table
         .filter(stair_reminders::poll_id.eq(poll))
         .order(stair_reminders::sent_at);
-    Ok(rows.select(StairReminder::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn add(conn: &mut Connection, poll: &PollId, voter: i64, at: Timestamp) -> Result<()> {
     use voter_reminders::{done, due_at, number, poll_id};
     let row = (poll_id.eq(poll), number.eq(voter), due_at.eq(at), done.eq(false));
-    diesel::insert_into(voter_reminders::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(voter_reminders::table).values(row).run(conn)
 }
 
 /// When a voter's reminder is or was due.
@@ -52,19 +50,14 @@ pub fn find_due_time(
     poll: &PollId,
     voter: i64,
 ) -> Result<Option<Timestamp>> {
-    Ok(voter_reminders::table
-        .find((poll, voter))
-        .select(voter_reminders::due_at)
-        .first(conn)
-        .optional()?)
+    voter_reminders::table.find((poll, voter)).select(voter_reminders::due_at).first_optional(conn)
 }
 
 /// Records that the voter asked for the reminder on the voting page.
 pub fn mark_asked_online(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<()> {
     diesel::update(voter_reminders::table.find((poll, voter)))
         .set(voter_reminders::asked_online.eq(true))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Deletes a voter's reminder, unless it was already sent or the voter requested it on the voting
@@ -72,13 +65,12 @@ pub fn mark_asked_online(conn: &mut Connection, poll: &PollId, voter: i64) -> Re
 pub fn cancel(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<()> {
     let waiting =
         voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
-    diesel::delete(waiting.filter(voter_reminders::asked_online.eq(false))).execute(conn)?;
-    Ok(())
+    diesel::delete(waiting.filter(voter_reminders::asked_online.eq(false))).run(conn)
 }
 
 /// How many voters asked for a reminder.
 pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    Ok(voter_reminders::table.filter(voter_reminders::poll_id.eq(poll)).count().get_result(conn)?)
+    voter_reminders::table.filter(voter_reminders::poll_id.eq(poll)).count().get_result(conn)
 }
 
 /// Up to `limit` due reminders, as poll id and voter number.
@@ -90,7 +82,7 @@ pub fn list_due_reminders(
     let rows = voter_reminders::table
         .filter(voter_reminders::done.eq(false))
         .filter(voter_reminders::due_at.le(now));
-    Ok(rows.select((voter_reminders::poll_id, voter_reminders::number)).limit(limit).load(conn)?)
+    rows.select((voter_reminders::poll_id, voter_reminders::number)).limit(limit).load(conn)
 }
 
 /// Marks a reminder as done. Returns false if another instance did so first.

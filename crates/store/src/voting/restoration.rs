@@ -76,7 +76,7 @@ pub fn mark_restored(
         restorations::source_digest.eq(source_digest),
     );
     let kept_until = restorations::kept_until.eq(last_write_time(conn, now)?);
-    diesel::insert_into(restorations::table).values((row, kept_until)).execute(conn)?;
+    diesel::insert_into(restorations::table).values((row, kept_until)).run(conn)?;
 
     let row = |poll_id: PollId, size, last_at| RestoredLog {
         restoration_id: id.to_owned(),
@@ -104,7 +104,7 @@ pub fn mark_restored(
     let due = due.filter(poll_timers::done_at.is_null()).select(poll_timers::poll_id);
     waiting.extend(due.load(conn)?.into_iter().map(|poll| row(poll, 0, None)));
     for row in waiting {
-        diesel::insert_into(restored_logs::table).values(&row).execute(conn)?;
+        diesel::insert_into(restored_logs::table).values(&row).run(conn)?;
     }
 
     crate::governance::number_floor::raise_all(conn, now)?;
@@ -143,13 +143,13 @@ fn last_write_time(conn: &mut Connection, now: Timestamp) -> Result<Option<Times
 /// The latest time in each restored backup, and when it was restored, oldest first.
 pub fn list_times(conn: &mut Connection) -> Result<Vec<(Option<Timestamp>, Timestamp)>> {
     let rows = restorations::table.order((restorations::at, restorations::id));
-    Ok(rows.select((restorations::kept_until, restorations::at)).load(conn)?)
+    rows.select((restorations::kept_until, restorations::at)).load(conn)
 }
 
 pub fn latest(conn: &mut Connection) -> Result<Option<Restoration>> {
     let rows = restorations::table
         .order((restorations::cleared_at.is_null().desc(), restorations::at.desc()));
-    Ok(rows.select((restorations::kept_until, restorations::cleared_at)).first(conn).optional()?)
+    rows.select((restorations::kept_until, restorations::cleared_at)).first_optional(conn)
 }
 
 /// Returns the time of the oldest restoration whose logs are still waiting for checkpoints; `None`
@@ -157,7 +157,7 @@ pub fn latest(conn: &mut Connection) -> Result<Option<Restoration>> {
 pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Timestamp>> {
     let rows =
         restorations::table.filter(restorations::cleared_at.is_null()).order(restorations::at);
-    Ok(rows.select(restorations::at).first(conn).optional()?)
+    rows.select(restorations::at).first_optional(conn)
 }
 
 /// Whether the database is a restored copy that the operator has not put into service. It may be a
@@ -189,8 +189,7 @@ pub fn is_pending_from(conn: &mut Connection, source_digest: &str) -> Result<boo
 /// Marks all restorations as finished by setting `cleared_at`.
 pub fn mark_all_cleared(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = restorations::table.filter(restorations::cleared_at.is_null());
-    diesel::update(rows).set(restorations::cleared_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(restorations::cleared_at.eq(now)).run(conn)
 }
 
 /// Whether a poll's log waits for its latest checkpoint.
@@ -206,7 +205,7 @@ pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<PollId>> {
     let rows = restored_logs::table
         .filter(restored_logs::confirmed_at.is_null())
         .order(restored_logs::poll_id);
-    Ok(rows.select(restored_logs::poll_id).distinct().load(conn)?)
+    rows.select(restored_logs::poll_id).distinct().load(conn)
 }
 
 /// Every restoration of a poll's log, oldest first.
@@ -214,7 +213,7 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RestoredLog>> {
     let rows = restored_logs::table
         .filter(restored_logs::poll_id.eq(poll))
         .order(restored_logs::restoration_id);
-    Ok(rows.select(RestoredLog::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Marks a poll's restored log as confirmed, so that it no longer waits for a checkpoint.
@@ -222,8 +221,7 @@ pub fn confirm(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Result<(
     let rows = restored_logs::table
         .filter(restored_logs::poll_id.eq(poll))
         .filter(restored_logs::confirmed_at.is_null());
-    diesel::update(rows).set(restored_logs::confirmed_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(restored_logs::confirmed_at.eq(now)).run(conn)
 }
 
 /// Records that `size` entries of a restored, unconfirmed log are proven to have been signed.
@@ -240,13 +238,11 @@ pub fn record_signed_size(
     let rows = rows.filter(restored_logs::kept.lt(size));
     diesel::update(rows.filter(restored_logs::signed_size.lt(size)))
         .set(restored_logs::signed_size.eq(size))
-        .execute(conn)?;
+        .run(conn)?;
 
     if let Some(root) = root {
         let change = (restored_logs::shown_size.eq(size), restored_logs::shown_root.eq(root));
-        diesel::update(rows.filter(restored_logs::shown_size.lt(size)))
-            .set(change)
-            .execute(conn)?;
+        diesel::update(rows.filter(restored_logs::shown_size.lt(size))).set(change).run(conn)?;
     }
     Ok(())
 }
@@ -259,6 +255,5 @@ pub fn record_lost_entries(conn: &mut Connection, row: &RestoredLog) -> Result<(
     );
     diesel::update(restored_logs::table.find((&row.restoration_id, &row.poll_id)))
         .set(change)
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }

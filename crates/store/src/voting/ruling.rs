@@ -21,14 +21,13 @@ table! {
 
 /// Stores a ruling, replacing its earlier version. The poll must be locked.
 pub fn save(conn: &mut Connection, row: &RulingRow) -> Result<()> {
-    diesel::delete(rulings::table.find((&row.poll_id, row.number))).execute(conn)?;
-    diesel::insert_into(rulings::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::delete(rulings::table.find((&row.poll_id, row.number))).run(conn)?;
+    diesel::insert_into(rulings::table).values(row).run(conn)
 }
 
 /// Counts a poll's rulings, including withdrawn proposals.
 pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    Ok(rulings::table.filter(rulings::poll_id.eq(poll)).count().get_result(conn)?)
+    rulings::table.filter(rulings::poll_id.eq(poll)).count().get_result(conn)
 }
 
 /// Lists a poll's rulings by number, without withdrawn proposals.
@@ -36,5 +35,5 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RulingRow>> {
     let rows = rulings::table
         .filter(rulings::poll_id.eq(poll))
         .filter(rulings::state.ne(RulingState::Withdrawn));
-    Ok(rows.order(rulings::number).select(RulingRow::as_select()).load(conn)?)
+    rows.order(rulings::number).load(conn)
 }

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::ids::{AccountId, MessageId, PollId, SlipId};
 use crate::{
-    BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in, table,
+    Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
 };
 
 column_enum! {
@@ -80,7 +80,7 @@ pub fn list_valid(conn: &mut Connection, poll: &PollId) -> Result<Vec<Slip>> {
         .filter(slips::poll_id.eq(poll))
         .filter(slips::void_at.is_null())
         .order(slips::number);
-    Ok(rows.select(Slip::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The valid slips of the voters with numbers in `from..=to`.
@@ -92,7 +92,7 @@ pub fn list_valid_in_range(
 ) -> Result<Vec<ValidSlip>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null());
     let rows = rows.filter(slips::number.ge(from)).filter(slips::number.le(to));
-    Ok(rows.select(ValidSlip::as_select()).load(conn)?)
+    rows.select(ValidSlip::as_select()).load(conn)
 }
 
 /// All slips of a voter, oldest first.
@@ -101,22 +101,18 @@ pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Resul
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
         .order(slips::id);
-    Ok(rows.select(Slip::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Slip>> {
     let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::digest.eq(digest));
-    Ok(row.select(Slip::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds a slip that was sent by SMS. `digest` is the digest of its serial, computed without the
 /// poll's id.
 pub fn by_sms_digest(conn: &mut Connection, digest: &str) -> Result<Option<Slip>> {
-    Ok(slips::table
-        .filter(slips::sent.eq(digest))
-        .select(Slip::as_select())
-        .first(conn)
-        .optional()?)
+    slips::table.filter(slips::sent.eq(digest)).first_optional(conn)
 }
 
 /// Returns the slip id and message id for each of a poll's slips that was sent by SMS, including
@@ -126,7 +122,7 @@ pub fn list_sent_by_sms(
     poll: &PollId,
 ) -> Result<Vec<(SlipId, Option<MessageId>)>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::sent.is_not_null());
-    Ok(rows.select((slips::id, slips::message)).load(conn)?)
+    rows.select((slips::id, slips::message)).load(conn)
 }
 
 /// Stores the id of the SMS in which a voter's valid slip was sent.
@@ -140,8 +136,7 @@ pub fn set_message_id(
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
         .filter(slips::void_at.is_null());
-    diesel::update(row).set(slips::message.eq(message)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(slips::message.eq(message)).run(conn)
 }
 
 /// Voids a voter's valid slip and returns it, if there is one.
@@ -159,7 +154,7 @@ pub fn void(
         .filter(slips::void_at.is_null());
     let change = (slips::void_by.eq(account), slips::void_at.eq(now), slips::because.eq(reason));
     let update = diesel::update(row).set(change).returning(slips::all_columns);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Takes slip ids and returns those of the slips that are void.
@@ -167,7 +162,7 @@ pub fn voided_ids(conn: &mut Connection, ids: &[&SlipId]) -> Result<Vec<SlipId>>
     let rows = slips::table
         .filter(slips::id.eq_any(ids.iter().copied()))
         .filter(slips::void_at.is_not_null());
-    Ok(rows.select(slips::id).load(conn)?)
+    rows.select(slips::id).load(conn)
 }
 
 pub fn has_exported_credentials(
@@ -175,14 +170,13 @@ pub fn has_exported_credentials(
     poll: &PollId,
     account: &AccountId,
 ) -> Result<bool> {
-    Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account))))
-        .get_result(conn)?)
+    diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account)))).get_result(conn)
 }
 
 /// Lists the accounts that have exported a poll's credentials.
 pub fn list_exporters(conn: &mut Connection, poll: &PollId) -> Result<Vec<AccountId>> {
     let rows = slip_printers::table.filter(slip_printers::poll_id.eq(poll));
-    Ok(rows.select(slip_printers::account_id).load(conn)?)
+    rows.select(slip_printers::account_id).load(conn)
 }
 
 /// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if
@@ -193,8 +187,7 @@ pub fn record_credential_export(
     account: &AccountId,
 ) -> Result<()> {
     let row = (slip_printers::poll_id.eq(poll), slip_printers::account_id.eq(account));
-    diesel::insert_into(slip_printers::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_printers::table).values(row).run(conn)
 }
 
 /// All slips, valid or void, of the voters with numbers in `from..=to`.
@@ -208,16 +201,13 @@ pub fn list_in_range(
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.ge(from))
         .filter(slips::number.le(to));
-    Ok(rows.select(Slip::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The valid and void slips of the voters with these numbers, in no order.
 pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Slip>> {
-    let mut all = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows = slips::table.filter(slips::poll_id.eq(poll)).select(Slip::as_select());
-        let found: Vec<Slip> = load_where_in!(conn, rows, slips::number, numbers);
-        all.extend(found);
-    }
-    Ok(all)
+    load_in_batches(numbers, |numbers| {
+        let rows = slips::table.filter(slips::poll_id.eq(poll));
+        load_where_in!(conn, rows, slips::number, numbers)
+    })
 }

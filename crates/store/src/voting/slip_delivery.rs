@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
 use crate::voting::paper::papers;
 use crate::voting::slip::slips;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
 
 diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 
@@ -85,19 +85,17 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, delivery: &Delivery) -> Result<()> {
-    diesel::insert_into(slip_deliveries::table).values(delivery).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_deliveries::table).values(delivery).run(conn)
 }
 
 /// Marks a delivery record as wrong. Returns `StoreError::Duplicate` if it is already marked.
 pub fn retract(conn: &mut Connection, retraction: &Retraction) -> Result<()> {
-    diesel::insert_into(slip_deliveries_taken_back::table).values(retraction).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_deliveries_taken_back::table).values(retraction).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &DeliveryId) -> Result<Option<Delivery>> {
     let row = slip_deliveries::table.find(id).filter(slip_deliveries::poll_id.eq(poll));
-    Ok(row.select(Delivery::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// All delivery records of a voter, for any slip, including those marked as wrong.
@@ -105,7 +103,7 @@ pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Resul
     let rows = slip_deliveries::table
         .filter(slip_deliveries::poll_id.eq(poll))
         .filter(slip_deliveries::number.eq(number));
-    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+    rows.order(slip_deliveries::id).load(conn)
 }
 
 /// The delivery records of the voters with numbers in `from..=to`, oldest first.
@@ -117,18 +115,16 @@ pub fn list_in_range(
 ) -> Result<Vec<Delivery>> {
     let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
     let rows = rows.filter(slip_deliveries::number.ge(from)).filter(slip_deliveries::number.le(to));
-    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+    rows.order(slip_deliveries::id).load(conn)
 }
 
 /// The retractions of the deliveries with these ids.
 pub fn retractions(conn: &mut Connection, ids: &[&DeliveryId]) -> Result<Vec<Retraction>> {
-    let mut retractions = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows = slip_deliveries_taken_back::table;
         let rows = rows.filter(slip_deliveries_taken_back::delivery_id.eq_any(ids.iter().copied()));
-        retractions.extend(rows.select(Retraction::as_select()).load(conn)?);
-    }
-    Ok(retractions)
+        rows.load(conn)
+    })
 }
 
 /// Whether slips have been made for a poll.
@@ -136,8 +132,7 @@ pub fn has_slips(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     Ok(slips::table
         .filter(slips::poll_id.eq(poll))
         .select(slips::id)
-        .first::<String>(conn)
-        .optional()?
+        .first_optional::<String>(conn)?
         .is_some())
 }
 
@@ -164,13 +159,8 @@ pub fn list_by_voters(
     poll: &PollId,
     numbers: &[i64],
 ) -> Result<Vec<Delivery>> {
-    let mut all = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows = slip_deliveries::table
-            .filter(slip_deliveries::poll_id.eq(poll))
-            .select(Delivery::as_select());
-        let found: Vec<Delivery> = load_where_in!(conn, rows, slip_deliveries::number, numbers);
-        all.extend(found);
-    }
-    Ok(all)
+    load_in_batches(numbers, |numbers| {
+        let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
+        load_where_in!(conn, rows, slip_deliveries::number, numbers)
+    })
 }

@@ -22,19 +22,18 @@ diesel::allow_tables_to_appear_in_same_query!(slip_origins, polls);
 /// Returns `StoreError::Duplicate` if the poll already has this origin.
 pub fn add(conn: &mut Connection, poll: &PollId, origin: &str) -> Result<()> {
     let row = (slip_origins::poll_id.eq(poll), slip_origins::origin.eq(origin));
-    diesel::insert_into(slip_origins::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_origins::table).values(row).run(conn)
 }
 
 /// Lists the origins of one poll.
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = slip_origins::table.filter(slip_origins::poll_id.eq(poll));
-    Ok(rows.select(slip_origins::origin).load(conn)?)
+    rows.select(slip_origins::origin).load(conn)
 }
 
 /// Lists pairs of poll ID and origin for all announced or open polls.
 pub fn list_in_use(conn: &mut Connection) -> Result<Vec<(PollId, String)>> {
     let running =
         polls::table.filter(polls::state.eq_any([Phase::Announced, Phase::Open])).select(polls::id);
-    Ok(slip_origins::table.filter(slip_origins::poll_id.eq_any(running)).load(conn)?)
+    slip_origins::table.filter(slip_origins::poll_id.eq_any(running)).load(conn)
 }

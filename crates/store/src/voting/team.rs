@@ -31,15 +31,14 @@ table! {
 
 /// Stores a member, replacing whoever had that place. The poll must be locked.
 pub fn save(conn: &mut Connection, member: &TeamMember) -> Result<()> {
-    diesel::delete(team_members::table.find((&member.poll_id, member.place))).execute(conn)?;
-    diesel::insert_into(team_members::table).values(member).execute(conn)?;
-    Ok(())
+    diesel::delete(team_members::table.find((&member.poll_id, member.place))).run(conn)?;
+    diesel::insert_into(team_members::table).values(member).run(conn)
 }
 
 /// Returns a poll's team, ordered by place.
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<TeamMember>> {
     let rows = team_members::table.filter(team_members::poll_id.eq(poll));
-    Ok(rows.order(team_members::place).select(TeamMember::as_select()).load(conn)?)
+    rows.order(team_members::place).load(conn)
 }
 
 pub fn by_invitation(
@@ -47,12 +46,11 @@ pub fn by_invitation(
     invitation: &InvitationId,
 ) -> Result<Option<TeamMember>> {
     let row = team_members::table.filter(team_members::invitation_id.eq(invitation));
-    Ok(row.select(TeamMember::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Records that no member of the team is a trustee any more.
 pub fn clear_trustees(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = team_members::table.filter(team_members::poll_id.eq(poll));
-    diesel::update(rows).set(team_members::is_trustee.eq(false)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(team_members::is_trustee.eq(false)).run(conn)
 }

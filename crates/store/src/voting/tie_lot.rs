@@ -27,18 +27,16 @@ table! {
 
 /// Inserts a draw. Returns `StoreError::Duplicate` if the poll already has one.
 pub fn add(conn: &mut Connection, lot: &TieDraw) -> Result<()> {
-    diesel::insert_into(tie_lots::table).values(lot).execute(conn)?;
-    Ok(())
+    diesel::insert_into(tie_lots::table).values(lot).run(conn)
 }
 
 /// Deletes a poll's draw, if it has one.
 pub fn remove(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    diesel::delete(tie_lots::table.find(poll)).execute(conn)?;
-    Ok(())
+    diesel::delete(tie_lots::table.find(poll)).run(conn)
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<TieDraw>> {
-    Ok(tie_lots::table.find(poll).select(TieDraw::as_select()).first(conn).optional()?)
+    tie_lots::table.find(poll).first_optional(conn)
 }
 
 /// Stores the seed. Returns false if the draw already has a seed.

@@ -34,12 +34,11 @@ table! {
 }
 
 pub fn add(conn: &mut Connection, request: &StampRequest) -> Result<()> {
-    diesel::insert_into(time_stamps::table).values(request).execute(conn)?;
-    Ok(())
+    diesel::insert_into(time_stamps::table).values(request).run(conn)
 }
 
 pub fn exists(conn: &mut Connection, digest: &str) -> Result<bool> {
-    Ok(diesel::select(diesel::dsl::exists(time_stamps::table.find(digest))).get_result(conn)?)
+    diesel::select(diesel::dsl::exists(time_stamps::table.find(digest))).get_result(conn)
 }
 
 /// Deletes a board's queued checkpoints that were never sent to the authority.
@@ -47,8 +46,7 @@ pub fn delete_untried_checkpoints(conn: &mut Connection, community: &CommunityId
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board));
-    diesel::delete(rows.filter(time_stamps::tried_at.is_null())).execute(conn)?;
-    Ok(())
+    diesel::delete(rows.filter(time_stamps::tried_at.is_null())).run(conn)
 }
 
 /// When the authority was last asked for a checkpoint of this board.
@@ -59,14 +57,14 @@ pub fn find_last_board_attempt(
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board));
-    Ok(rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Timestamp>>(conn)?)
+    rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Timestamp>>(conn)
 }
 
 /// Returns the most recently due digest, so that a backlog does not delay new requests.
 pub fn find_due(conn: &mut Connection, now: Timestamp) -> Result<Option<String>> {
     let rows =
         time_stamps::table.filter(time_stamps::due_at.le(now)).order(time_stamps::due_at.desc());
-    Ok(rows.select(time_stamps::digest).first(conn).optional()?)
+    rows.select(time_stamps::digest).first_optional(conn)
 }
 
 /// Records an attempt and schedules the next. Returns false if another instance claimed it first.
@@ -91,23 +89,18 @@ pub fn save_reply(conn: &mut Connection, digest: &str, reply: &str) -> Result<()
         time_stamps::due_at.eq(None::<Timestamp>),
         time_stamps::failure.eq(None::<String>),
     );
-    diesel::update(row).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(change).run(conn)
 }
 
 pub fn save_failure(conn: &mut Connection, digest: &str, failure: &str) -> Result<()> {
-    diesel::update(time_stamps::table.find(digest))
-        .set(time_stamps::failure.eq(failure))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(time_stamps::table.find(digest)).set(time_stamps::failure.eq(failure)).run(conn)
 }
 
 pub fn find_reply(conn: &mut Connection, digest: &str) -> Result<Option<String>> {
     Ok(time_stamps::table
         .find(digest)
         .select(time_stamps::reply)
-        .first::<Option<String>>(conn)
-        .optional()?
+        .first_optional::<Option<String>>(conn)?
         .flatten())
 }
 
@@ -122,7 +115,7 @@ pub fn find_poll_reply(
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(kind));
     let rows = rows.filter(time_stamps::poll_id.eq(poll));
-    Ok(rows.select(time_stamps::reply).first::<Option<String>>(conn).optional()?.flatten())
+    Ok(rows.select(time_stamps::reply).first_optional::<Option<String>>(conn)?.flatten())
 }
 
 /// The size and the reply of a board's smallest stamped checkpoint among these sizes.
@@ -138,14 +131,12 @@ pub fn find_board_reply(
         .filter(time_stamps::board_size.le(*sizes.end()))
         .filter(time_stamps::reply.is_not_null())
         .order(time_stamps::board_size);
-    Ok(rows
-        .select((time_stamps::board_size.assume_not_null(), time_stamps::reply.assume_not_null()))
-        .first(conn)
-        .optional()?)
+    rows.select((time_stamps::board_size.assume_not_null(), time_stamps::reply.assume_not_null()))
+        .first_optional(conn)
 }
 
 pub fn count_waiting(conn: &mut Connection) -> Result<i64> {
-    Ok(time_stamps::table.filter(time_stamps::due_at.is_not_null()).count().get_result(conn)?)
+    time_stamps::table.filter(time_stamps::due_at.is_not_null()).count().get_result(conn)
 }
 
 /// Returns the request time and error of the oldest pending digest whose last attempt failed.
@@ -154,8 +145,6 @@ pub fn find_oldest_failure(conn: &mut Connection) -> Result<Option<(Timestamp, S
         .filter(time_stamps::due_at.is_not_null())
         .filter(time_stamps::failure.is_not_null());
     let rows = rows.order(time_stamps::requested_at);
-    Ok(rows
-        .select((time_stamps::requested_at, time_stamps::failure.assume_not_null()))
-        .first(conn)
-        .optional()?)
+    rows.select((time_stamps::requested_at, time_stamps::failure.assume_not_null()))
+        .first_optional(conn)
 }

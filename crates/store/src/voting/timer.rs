@@ -36,8 +36,7 @@ pub fn set(conn: &mut Connection, poll: &PollId, action: TimerAction, at: Timest
         refused: None,
         done_at: None,
     };
-    diesel::insert_into(dsl::poll_timers).values(&timer).execute(conn)?;
-    Ok(())
+    diesel::insert_into(dsl::poll_timers).values(&timer).run(conn)
 }
 
 /// Reschedules a timer that has not run yet. Returns whether such a timer existed.
@@ -54,8 +53,7 @@ pub fn postpone(
 /// Makes a timer that has already run due again at its original time.
 pub fn restart(conn: &mut Connection, poll: &PollId, action: TimerAction) -> Result<()> {
     let change = (dsl::done_at.eq(None::<Timestamp>), dsl::try_at.eq(dsl::due_at));
-    diesel::update(dsl::poll_timers.find((poll, action))).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(dsl::poll_timers.find((poll, action))).set(change).run(conn)
 }
 
 /// Returns the timers that are due to run, earliest first, beginning after this time and poll.
@@ -70,7 +68,7 @@ pub fn list_due_timers(
     let rows = rows
         .filter(dsl::try_at.gt(after.at).or(dsl::poll_id.gt(after.id)))
         .order((dsl::try_at, dsl::poll_id));
-    Ok(rows.limit(limit).select(Timer::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 /// Claims a due timer. If several instances try, only one succeeds. The claim takes effect when its
@@ -88,7 +86,7 @@ pub fn claim(
     let update = diesel::update(row)
         .set((dsl::done_at.eq(now), dsl::refused.eq(None::<String>)))
         .returning(dsl::due_at);
-    Ok(update.get_result::<Timestamp>(conn).optional()?.is_some())
+    Ok(update.get_optional::<Timestamp>(conn)?.is_some())
 }
 
 /// Records that the timer's action was refused, and when to try again.
@@ -99,8 +97,7 @@ pub fn record_refusal(
     try_at: Timestamp,
 ) -> Result<()> {
     let row = dsl::poll_timers.find((&timer.poll_id, &timer.action)).filter(dsl::done_at.is_null());
-    diesel::update(row).set((dsl::try_at.eq(try_at), dsl::refused.eq(code))).execute(conn)?;
-    Ok(())
+    diesel::update(row).set((dsl::try_at.eq(try_at), dsl::refused.eq(code))).run(conn)
 }
 
 /// Makes a poll's refused timers due now.
@@ -111,25 +108,22 @@ pub fn retry_refused(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Re
         .filter(dsl::refused.is_not_null());
     diesel::update(rows.filter(dsl::due_at.le(now)).filter(dsl::try_at.gt(now)))
         .set(dsl::try_at.eq(now))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Drops the pauses before all retries, because a clock that was ahead may have dated them.
 pub fn reset_retries(conn: &mut Connection) -> Result<()> {
     let rows = dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::refused.is_not_null());
-    diesel::update(rows).set(dsl::try_at.eq(dsl::due_at)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(dsl::try_at.eq(dsl::due_at)).run(conn)
 }
 
 /// Deletes a poll's pending timers. Used when the poll will not continue.
 pub fn delete_pending_timers(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(dsl::poll_timers.filter(dsl::poll_id.eq(poll)).filter(dsl::done_at.is_null()))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<Timer>> {
     let rows = dsl::poll_timers.filter(dsl::poll_id.eq(poll)).order(dsl::action);
-    Ok(rows.select(Timer::as_select()).load(conn)?)
+    rows.load(conn)
 }

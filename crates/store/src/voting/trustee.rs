@@ -62,24 +62,22 @@ pub fn appoint(
     ceremony: &KeyCeremony,
     trustees: &[TrusteeRow],
 ) -> Result<()> {
-    diesel::insert_into(trustee_boards::table).values(ceremony).execute(conn)?;
+    diesel::insert_into(trustee_boards::table).values(ceremony).run(conn)?;
     for trustee in trustees {
-        diesel::insert_into(trustee_seats::table).values(trustee).execute(conn)?;
+        diesel::insert_into(trustee_seats::table).values(trustee).run(conn)?;
     }
     Ok(())
 }
 
 /// Deletes a poll's trustees and their messages.
 pub fn remove_all(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll)))
-        .execute(conn)?;
-    diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).execute(conn)?;
-    diesel::delete(trustee_boards::table.find(poll)).execute(conn)?;
-    Ok(())
+    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll))).run(conn)?;
+    diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).run(conn)?;
+    diesel::delete(trustee_boards::table.find(poll)).run(conn)
 }
 
 pub fn find_ceremony(conn: &mut Connection, poll: &PollId) -> Result<Option<KeyCeremony>> {
-    Ok(trustee_boards::table.find(poll).select(KeyCeremony::as_select()).first(conn).optional()?)
+    trustee_boards::table.find(poll).first_optional(conn)
 }
 
 /// Like [`find_ceremony`], but locks the row. Nobody can submit messages or appoint trustees until
@@ -89,34 +87,31 @@ pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<KeyCeremony>>
     // engines.
     let row = diesel::update(trustee_boards::table.find(poll))
         .set(trustee_boards::messages.eq(trustee_boards::messages));
-    Ok(row.returning(trustee_boards::all_columns).get_result(conn).optional()?)
+    row.returning(trustee_boards::all_columns).get_optional(conn)
 }
 
 /// Like [`lock`], but also increments the message count.
 pub fn lock_and_increment(conn: &mut Connection, poll: &PollId) -> Result<Option<KeyCeremony>> {
     let update = diesel::update(trustee_boards::table.find(poll))
         .set(trustee_boards::messages.eq(plus_one(trustee_boards::messages)));
-    Ok(update.returning(trustee_boards::all_columns).get_result(conn).optional()?)
+    update.returning(trustee_boards::all_columns).get_optional(conn)
 }
 
 /// Completes the key ceremony by storing `trustees.json`.
 pub fn complete_ceremony(conn: &mut Connection, poll: &PollId, list: &str) -> Result<()> {
-    diesel::update(trustee_boards::table.find(poll))
-        .set(trustee_boards::list.eq(list))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::list.eq(list)).run(conn)
 }
 
 /// Returns the trustees of a poll, ordered by number.
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<TrusteeRow>> {
     let rows =
         trustee_seats::table.filter(trustee_seats::poll_id.eq(poll)).order(trustee_seats::place);
-    Ok(rows.select(TrusteeRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn by_link_digest(conn: &mut Connection, digest: &str) -> Result<Option<TrusteeRow>> {
     let row = trustee_seats::table.filter(trustee_seats::link_digest.eq(digest));
-    Ok(row.select(TrusteeRow::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Replaces a trustee's link. Returns whether there is such a trustee.
@@ -134,10 +129,9 @@ pub fn replace_link(
 pub fn messages(conn: &mut Connection, poll: &PollId) -> Result<Vec<Message>> {
     let rows = trustee_messages::table.filter(trustee_messages::poll_id.eq(poll));
     let rows = rows.order((trustee_messages::step, trustee_messages::place));
-    Ok(rows.select(Message::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn add(conn: &mut Connection, message: &Message) -> Result<()> {
-    diesel::insert_into(trustee_messages::table).values(message).execute(conn)?;
-    Ok(())
+    diesel::insert_into(trustee_messages::table).values(message).run(conn)
 }

@@ -14,7 +14,7 @@ use crate::voting::slip_delivery::{
     self, slip_deliveries, slip_deliveries_taken_back as retractions,
 };
 use crate::voting::voter::{Voter, VoterSummary, poll_voters};
-use crate::{BATCH_SIZE, Connection, Result};
+use crate::{BATCH_SIZE, Connection, Result, load_in_batches};
 
 /// `|| ''` keeps SQLite from going through all failed messages for each voter.
 const IS_UNREACHED_SQL: &str = concat!(
@@ -108,19 +108,17 @@ pub fn count_by_scan(conn: &mut Connection, poll: &PollId, scope: Scope<'_>) -> 
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::masked_name.ne_all(scope.skipped_names))
         .filter(scope.condition());
-    Ok(match scope.buildings {
-        Some(names) => {
-            voters.filter(poll_voters::building.eq_any(names)).count().get_result(conn)?
-        }
-        None => voters.count().get_result(conn)?,
-    })
+    match scope.buildings {
+        Some(names) => voters.filter(poll_voters::building.eq_any(names)).count().get_result(conn),
+        None => voters.count().get_result(conn),
+    }
 }
 
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterSummary>> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(sql::<Bool>(IS_UNREACHED_SQL));
-    Ok(voters.select(VoterSummary::as_select()).load(conn)?)
+    voters.select(VoterSummary::as_select()).load(conn)
 }
 
 /// Lists the unreached voters with one of these room numbers.
@@ -130,15 +128,14 @@ pub fn list_in_rooms(
     scope: Scope<'_>,
     rooms: &[&str],
 ) -> Result<Vec<VoterSummary>> {
-    let mut found: Vec<VoterSummary> = Vec::new();
-    for rooms in rooms.chunks(BATCH_SIZE) {
+    let mut found: Vec<VoterSummary> = load_in_batches(rooms, |rooms| {
         let voters = poll_voters::table
             .filter(poll_voters::poll_id.eq(poll))
             .filter(poll_voters::room.eq_any(rooms))
             .filter(poll_voters::masked_name.ne_all(scope.skipped_names))
             .filter(scope.condition());
-        found.extend(voters.select(VoterSummary::as_select()).load(conn)?);
-    }
+        voters.select(VoterSummary::as_select()).load(conn)
+    })?;
     found.retain(|voter| scope.buildings.is_none_or(|names| names.contains(&voter.building)));
     Ok(found)
 }
@@ -154,5 +151,5 @@ pub fn find_next_without_paper(
         .filter(poll_voters::number.gt(after))
         .filter(sql::<Bool>(HAS_NO_PAPER_SQL))
         .order(poll_voters::number);
-    Ok(voters.select(Voter::as_select()).first(conn).optional()?)
+    voters.first_optional(conn)
 }

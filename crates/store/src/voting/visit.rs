@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::voting::slip_delivery::DeliveryMethod;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in, table};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
 
 column_enum! {
     /// The outcome of a visit.
@@ -108,21 +108,21 @@ diesel::table! {
 }
 
 pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<()> {
-    diesel::insert_into(door_visits::table).values(visit).execute(conn)?;
+    diesel::insert_into(door_visits::table).values(visit).run(conn)?;
     if let Some(photo) = photo {
         let row = (
             door_photos::id.eq(&visit.id),
             door_photos::poll_id.eq(&visit.poll_id),
             door_photos::sealed.eq(photo),
         );
-        diesel::insert_into(door_photos::table).values(row).execute(conn)?;
+        diesel::insert_into(door_photos::table).values(row).run(conn)?;
     }
     Ok(())
 }
 
 /// Finds a visit by id, without filtering by poll.
 pub fn by_id(conn: &mut Connection, id: &VisitId) -> Result<Option<Visit>> {
-    Ok(door_visits::table.find(id).select(Visit::as_select()).first(conn).optional()?)
+    door_visits::table.find(id).first_optional(conn)
 }
 
 /// The visits to the voters with numbers in `from..=to`, oldest first.
@@ -134,10 +134,7 @@ pub fn list_in_range(
 ) -> Result<Vec<Visit>> {
     let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
     let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
-    Ok(rows
-        .order((door_visits::visited_at, door_visits::place))
-        .select(Visit::as_select())
-        .load(conn)?)
+    rows.order((door_visits::visited_at, door_visits::place)).load(conn)
 }
 
 /// The visits with one of these outcomes, oldest first, without withdrawn ones.
@@ -152,50 +149,39 @@ pub fn list_by_outcomes(
     let rows = rows
         .filter(door_visits::outcome.eq_any(outcomes))
         .order((door_visits::visited_at, door_visits::place));
-    Ok(rows.select(Visit::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Marks the record of a visit as wrong.
 pub fn withdraw(conn: &mut Connection, id: &VisitId, now: Timestamp) -> Result<()> {
-    diesel::update(door_visits::table.find(id))
-        .set(door_visits::withdrawn_at.eq(now))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(door_visits::table.find(id)).set(door_visits::withdrawn_at.eq(now)).run(conn)
 }
 
 /// Links a visit to the record of its delivery.
 pub fn link_delivery(conn: &mut Connection, id: &VisitId, delivery: &DeliveryId) -> Result<()> {
-    diesel::update(door_visits::table.find(id))
-        .set(door_visits::delivery_id.eq(delivery))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(door_visits::table.find(id)).set(door_visits::delivery_id.eq(delivery)).run(conn)
 }
 
 pub fn photo(conn: &mut Connection, id: &VisitId) -> Result<Option<String>> {
-    Ok(door_photos::table.find(id).select(door_photos::sealed).first(conn).optional()?)
+    door_photos::table.find(id).select(door_photos::sealed).first_optional(conn)
 }
 
 /// Returns the rule that says which of the poll's deliveries need a photo, if one was set.
 pub fn photo_rule(conn: &mut Connection, poll: &PollId) -> Result<Option<PhotoRule>> {
-    Ok(photo_rules::table.find(poll).select(photo_rules::demand).first(conn).optional()?)
+    photo_rules::table.find(poll).select(photo_rules::demand).first_optional(conn)
 }
 
 /// Sets a poll's photo rule. The caller must have locked the poll.
 pub fn set_photo_rule(conn: &mut Connection, poll: &PollId, rule: PhotoRule) -> Result<()> {
-    diesel::delete(photo_rules::table.find(poll)).execute(conn)?;
+    diesel::delete(photo_rules::table.find(poll)).run(conn)?;
     let row = (photo_rules::poll_id.eq(poll), photo_rules::demand.eq(rule));
-    diesel::insert_into(photo_rules::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(photo_rules::table).values(row).run(conn)
 }
 
 /// The visits of the voters with these numbers, in no order.
 pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Visit>> {
-    let mut all = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows =
-            door_visits::table.filter(door_visits::poll_id.eq(poll)).select(Visit::as_select());
-        let found: Vec<Visit> = load_where_in!(conn, rows, door_visits::number, numbers);
-        all.extend(found);
-    }
-    Ok(all)
+    load_in_batches(numbers, |numbers| {
+        let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
+        load_where_in!(conn, rows, door_visits::number, numbers)
+    })
 }

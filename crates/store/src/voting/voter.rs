@@ -103,14 +103,13 @@ pub struct VoterAddresses {
 
 /// Creates the voter list of a poll. Returns `StoreError::Duplicate` if the poll already has one.
 pub fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
-    diesel::insert_into(voter_lists::table).values(list).execute(conn)?;
-    Ok(())
+    diesel::insert_into(voter_lists::table).values(list).run(conn)
 }
 
 /// Finds the voter list of a poll, if it is complete.
 pub fn find_voter_list(conn: &mut Connection, poll: &PollId) -> Result<Option<VoterList>> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete);
-    Ok(row.select(VoterList::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Like [`find_voter_list`], for a poll that must have a list.
@@ -121,7 +120,7 @@ pub fn get_voter_list(conn: &mut Connection, poll: &PollId) -> Result<VoterList>
 /// Whether the voters of a poll are being written.
 pub fn is_being_written(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
-    Ok(diesel::select(diesel::dsl::exists(row)).get_result(conn)?)
+    diesel::select(diesel::dsl::exists(row)).get_result(conn)
 }
 
 /// Records that a list is still being written. Returns false if the list no longer exists.
@@ -142,7 +141,7 @@ pub fn find_abandoned_list(conn: &mut Connection, since: Timestamp) -> Result<Op
     let rows = voter_lists::table
         .filter(voter_lists::complete.eq(false))
         .filter(voter_lists::frozen_at.lt(since));
-    Ok(rows.select(voter_lists::poll_id).first(conn).optional()?)
+    rows.select(voter_lists::poll_id).first_optional(conn)
 }
 
 /// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left,
@@ -155,17 +154,16 @@ pub fn delete_abandoned_batch(conn: &mut Connection, poll: &PollId, limit: i64) 
     let numbers: Vec<i64> = rows.select(poll_voters::number).load(conn)?;
     let Some(last) = numbers.last() else {
         diesel::delete(voter_lists::table.find(poll).filter(voter_lists::complete.eq(false)))
-            .execute(conn)?;
+            .run(conn)?;
         return Ok(());
     };
 
     diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last)))
-        .execute(conn)?;
+        .run(conn)?;
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.le(last));
-    diesel::delete(voters).execute(conn)?;
-    Ok(())
+    diesel::delete(voters).run(conn)
 }
 
 pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
@@ -176,7 +174,7 @@ pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
 /// All voters of a poll, in the order of the roll.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Voter>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number);
-    Ok(rows.select(Voter::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn list_by_stairwell(
@@ -188,21 +186,21 @@ pub fn list_by_stairwell(
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq(building));
-    Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
+    rows.filter(poll_voters::stair.eq(stair)).load(conn)
 }
 
 /// Like [`list_addresses`], for the voters with several flats.
 pub fn list_shared_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let rows = rows.filter(poll_voters::other_units.ne("[]"));
-    Ok(rows.select(VoterAddresses::as_select()).load(conn)?)
+    rows.select(VoterAddresses::as_select()).load(conn)
 }
 
 pub fn list_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
-    Ok(poll_voters::table
+    poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .select(VoterAddresses::as_select())
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Public credential and area of every voter, without the other columns, which are much larger.
@@ -211,7 +209,7 @@ pub fn credentials_and_areas(
     poll: &PollId,
 ) -> Result<Vec<(Option<String>, i64)>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    Ok(rows.select((poll_voters::point, poll_voters::area)).load(conn)?)
+    rows.select((poll_voters::point, poll_voters::area)).load(conn)
 }
 
 /// Returns the public credential and the voter number of every voter who has a credential.
@@ -219,7 +217,7 @@ pub fn credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, 
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::point.is_not_null());
-    Ok(rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)?)
+    rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)
 }
 
 /// The area (0.01 m²) of the voter with this public credential.
@@ -227,7 +225,7 @@ pub fn area(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Op
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::point.eq(credential));
-    Ok(rows.select(poll_voters::area).first(conn).optional()?)
+    rows.select(poll_voters::area).first_optional(conn)
 }
 
 /// Returns a page of voters with a number greater than `after`, in the order of the roll.
@@ -240,7 +238,7 @@ pub fn summaries(
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.gt(after));
-    Ok(rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)?)
+    rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)
 }
 
 /// Like [`summaries`], for some buildings and perhaps one of their stairwells.
@@ -259,17 +257,17 @@ pub fn summaries_in(
         .order(poll_voters::number)
         .limit(limit)
         .select(VoterSummary::as_select());
-    Ok(match stair {
-        Some(stair) => rows.filter(poll_voters::stair.eq(stair)).load(conn)?,
-        None => rows.load(conn)?,
-    })
+    match stair {
+        Some(stair) => rows.filter(poll_voters::stair.eq(stair)).load(conn),
+        None => rows.load(conn),
+    }
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Voter>> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
-    Ok(row.select(Voter::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Like [`by_number`], for a number that another row refers to.
@@ -284,8 +282,8 @@ pub fn by_credentials(
     poll: &PollId,
     credentials: &[String],
 ) -> Result<Vec<Voter>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(Voter::as_select());
-    Ok(load_where_in!(conn, rows, poll_voters::point, credentials))
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    load_where_in!(conn, rows, poll_voters::point, credentials)
 }
 
 /// Returns the number of all voters and the number of voters without a credential.
@@ -298,8 +296,7 @@ pub fn count(conn: &mut Connection, poll: &PollId) -> Result<(i64, i64)> {
 /// Deletes all public credentials of a poll. Called before new ones are imported.
 pub fn clear_credentials(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    diesel::update(rows).set(poll_voters::point.eq(None::<String>)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(poll_voters::point.eq(None::<String>)).run(conn)
 }
 
 /// Sets a voter's public credential. Returns whether the voter exists.
@@ -318,8 +315,7 @@ pub fn erase_secrets(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let change =
         (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
-    diesel::update(rows).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(change).run(conn)
 }
 
 pub fn set_masked_name(
@@ -331,8 +327,7 @@ pub fn set_masked_name(
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
-    diesel::update(row).set(poll_voters::masked_name.eq(name)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(poll_voters::masked_name.eq(name)).run(conn)
 }
 
 /// Finds the number of the voter whose slip is delivered to this address.
@@ -346,7 +341,7 @@ pub fn find_number(
         .filter(poll_voters::building.eq(&unit.building))
         .filter(poll_voters::stair.eq(&unit.stair))
         .filter(poll_voters::room.eq(&unit.room));
-    Ok(row.select(poll_voters::number).first(conn).optional()?)
+    row.select(poll_voters::number).first_optional(conn)
 }
 
 /// Like [`find_number`], for many units. The result may include some of their neighbours.

@@ -49,8 +49,7 @@ diesel::allow_tables_to_appear_in_same_query!(voter_requests, poll_voters);
 /// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of
 /// this kind.
 pub fn add(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
-    diesel::insert_into(voter_requests::table).values(request).execute(conn)?;
-    Ok(())
+    diesel::insert_into(voter_requests::table).values(request).run(conn)
 }
 
 pub fn by_id(
@@ -59,7 +58,7 @@ pub fn by_id(
     id: &VoterRequestId,
 ) -> Result<Option<VoterRequest>> {
     let row = voter_requests::table.find(id).filter(voter_requests::poll_id.eq(poll));
-    Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds a voter's open request of this kind.
@@ -74,7 +73,7 @@ pub fn find_open_request(
         .filter(voter_requests::number.eq(number));
     let row =
         rows.filter(voter_requests::wants.eq(kind)).filter(voter_requests::ended_at.is_null());
-    Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Updates an open request when the voter repeats it.
@@ -84,8 +83,7 @@ pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
         voter_requests::callbacks.eq(request.callbacks.as_deref()),
         voter_requests::is_remote.eq(request.is_remote),
     );
-    diesel::update(voter_requests::table.find(&request.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(voter_requests::table.find(&request.id)).set(change).run(conn)
 }
 
 /// Closes a request, or reopens it if `ended_at` is `None`.
@@ -96,14 +94,12 @@ pub fn set_end(
 ) -> Result<()> {
     diesel::update(voter_requests::table.find(id))
         .set(voter_requests::ended_at.eq(ended_at))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn erase_callbacks(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
-    diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).run(conn)
 }
 
 /// The requests of the voters with numbers in `from..=to`, oldest first.
@@ -115,10 +111,7 @@ pub fn list_in_range(
 ) -> Result<Vec<VoterRequest>> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
     let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));
-    Ok(rows
-        .order((voter_requests::asked_at, voter_requests::id))
-        .select(VoterRequest::as_select())
-        .load(conn)?)
+    rows.order((voter_requests::asked_at, voter_requests::id)).load(conn)
 }
 
 /// The ids of a community's polls that are in one of these states.
@@ -129,7 +122,7 @@ pub fn list_polls(
 ) -> Result<Vec<PollId>> {
     let rows =
         polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
-    Ok(rows.select(polls::id).load(conn)?)
+    rows.select(polls::id).load(conn)
 }
 
 /// Returns the number and holders of each voter who has a request and matches `holder`. Only voters
@@ -146,7 +139,7 @@ pub fn list_requesters(
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq_any(numbers));
     let rows = rows.filter(poll_voters::holders.like(format!("%{holder}%")));
-    Ok(rows.select((poll_voters::number, poll_voters::holders)).load(conn)?)
+    rows.select((poll_voters::number, poll_voters::holders)).load(conn)
 }
 
 /// The requests of a poll that have not ended, with their voters, oldest first.
@@ -160,10 +153,9 @@ pub fn list_open_requests(
     let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
     let rows =
         rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
-    Ok(rows
-        .order(voter_requests::id)
+    rows.order(voter_requests::id)
         .select((VoterRequest::as_select(), VoterSummary::as_select()))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Matches a voter's latest slip request if its replacement slip was printed but not yet delivered.
@@ -194,5 +186,5 @@ pub fn list_awaiting_delivery(
         .filter(voter_requests::poll_id.eq(poll))
         .filter(voter_requests::wants.eq(RequestKind::Slip));
     let rows = rows.filter(sql::<Bool>(AWAITS_DELIVERY_SQL)).order(voter_requests::asked_at);
-    Ok(rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)?)
+    rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)
 }
