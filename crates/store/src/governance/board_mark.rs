@@ -3,23 +3,18 @@
 
 use crate::base::prelude::*;
 use crate::ids::CommunityId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-#[derive(Queryable)]
-pub struct BoardMark {
-    /// The number of the first entry after the mark.
-    pub next_number: i64,
-    pub is_restore: bool,
-    /// `None` until the service has opened the database.
-    pub at: Option<Timestamp>,
-}
-
-diesel::table! {
-    board_marks (community_id, next_number) {
-        community_id -> Text,
-        next_number -> BigInt,
-        is_restore -> Bool,
-        at -> Nullable<BigInt>,
+table! {
+    pub struct BoardMark in board_marks (community_id, next_number) {
+        /// The number of the first entry after the mark.
+        pub next_number: i64,
+        pub is_restore: bool,
+        /// `None` until the service has opened the database.
+        pub at: Option<Timestamp>,
+    }
+    other columns {
+        community_id: CommunityId,
     }
 }
 
@@ -28,7 +23,7 @@ pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<BoardM
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .order(board_marks::next_number);
-    rows.select((board_marks::next_number, board_marks::is_restore, board_marks::at)).load(conn)
+    rows.select(BoardMark::as_select()).load(conn)
 }
 
 /// Adds a restore marker to every board. The number floors must be raised first.

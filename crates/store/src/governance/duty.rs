@@ -21,7 +21,8 @@ const ABOUT_RULES: [&str; 2] =
     [r#"%"subject":"rules_of_procedure"%"#, r#"%"subject":"management_rules"%"#];
 
 /// A poll without its rules and state machine.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = polls)]
 pub struct PollItemsRow {
     pub community_id: CommunityId,
     pub id: PollId,
@@ -34,7 +35,8 @@ pub struct PollItemsRow {
 }
 
 /// A meeting without its minutes.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = meetings)]
 pub struct MeetingPlanRow {
     pub community_id: CommunityId,
     pub id: MeetingId,
@@ -61,16 +63,7 @@ pub fn list_polls(
                 .or(polls::items.like(ABOUT_COMPANY)),
         );
 
-    let mut rows: Vec<PollItemsRow> = rows
-        .select((
-            polls::community_id,
-            polls::id,
-            polls::state,
-            polls::public_since,
-            polls::items,
-            polls::meaning,
-        ))
-        .load(conn)?;
+    let mut rows: Vec<PollItemsRow> = rows.select(PollItemsRow::as_select()).load(conn)?;
     rows.sort_by(|one, other| one.id.cmp(&other.id));
     Ok(rows)
 }
@@ -85,15 +78,7 @@ pub fn list_polls_on_rules(
         .filter(polls::community_id.eq(community))
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
         .filter(polls::items.like(procedure).or(polls::items.like(management)));
-    rows.select((
-        polls::community_id,
-        polls::id,
-        polls::state,
-        polls::public_since,
-        polls::items,
-        polls::meaning,
-    ))
-    .load(conn)
+    rows.select(PollItemsRow::as_select()).load(conn)
 }
 
 /// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
@@ -159,14 +144,7 @@ pub fn list_meetings(
     let rows = meetings::table
         .filter(meetings::community_id.eq_any(communities))
         .filter(meetings::term_id.eq_any(terms));
-    rows.select((
-        meetings::community_id,
-        meetings::id,
-        meetings::state,
-        meetings::day,
-        meetings::plan,
-    ))
-    .load(conn)
+    rows.select(MeetingPlanRow::as_select()).load(conn)
 }
 
 /// Returns the board entries about service contracts, financial accounts and the maintenance fund,

@@ -157,7 +157,7 @@ pub fn revoke_access(
 }
 
 /// Counts the names that an initiator has entered which are not on the roll.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Queryable)]
 pub struct UnknownNames {
     pub count: i64,
     pub since: Timestamp,
@@ -167,8 +167,7 @@ pub fn load_unknown_names(conn: &mut Connection, id: &NamedListId) -> Result<Unk
     let row = petitions::table
         .find(id)
         .select((petitions::unknown_names, petitions::unknown_names_since));
-    let (count, since) = row.first::<(i64, Timestamp)>(conn)?;
-    Ok(UnknownNames { count, since })
+    row.first(conn)
 }
 
 pub fn save_unknown_names(

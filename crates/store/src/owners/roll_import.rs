@@ -184,12 +184,9 @@ pub fn finish(
         .find(id)
         .filter(roll_imports::version.eq(version))
         .filter(roll_imports::state.eq(ImportStatus::Open));
+    let state = if roll.is_some() { ImportStatus::Taken } else { ImportStatus::Discarded };
     let change = (
-        roll_imports::state.eq(if roll.is_some() {
-            ImportStatus::Taken
-        } else {
-            ImportStatus::Discarded
-        }),
+        roll_imports::state.eq(state),
         roll_imports::cells.eq(None::<String>),
         roll_imports::decisions.eq(None::<String>),
         roll_imports::roll_id.eq(roll),

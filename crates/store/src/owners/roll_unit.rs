@@ -204,7 +204,7 @@ pub fn by_sort_key(
     sort_key: &str,
 ) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
-    units!(community, number).filter(roll_units::place.eq(sort_key)).first_optional(conn)
+    find_in_version(conn, community, number, sort_key)
 }
 
 /// Returns those `keys` for which the newest version has a unit with that sort key.

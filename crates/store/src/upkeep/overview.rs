@@ -28,7 +28,8 @@ const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM 
 const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
 
 /// A duty that its holder has marked as done.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = duty_ticks)]
 pub struct TickRow {
     pub community_id: CommunityId,
     pub party: DutyHolder,
@@ -127,13 +128,7 @@ pub fn list_duty_ticks(
     communities: &[&CommunityId],
 ) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
-    rows.select((
-        duty_ticks::community_id,
-        duty_ticks::party,
-        duty_ticks::duty,
-        duty_ticks::subject,
-    ))
-    .load(conn)
+    rows.select(TickRow::as_select()).load(conn)
 }
 
 /// Counts each community's new and open issues. Covers the same states as

@@ -134,7 +134,8 @@ pub fn mark_notified(conn: &mut Connection, poll: &PollId, leaves: &[i64]) -> Re
 }
 
 /// How a ballot was cast.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = ballots)]
 pub struct CastMethod {
     /// Index of the ballot's leaf.
     pub idx: i64,
@@ -149,14 +150,11 @@ pub struct CastMethod {
 
 /// How each ballot of a poll was cast, in log order.
 pub fn cast_methods(conn: &mut Connection, poll: &PollId) -> Result<Vec<CastMethod>> {
-    let columns = (
-        ballots::idx,
-        ballots::channel,
-        ballots::level,
-        ballots::serial_digest,
-        ballots::attested_by,
-    );
-    ballots::table.filter(ballots::poll_id.eq(poll)).order(ballots::idx).select(columns).load(conn)
+    ballots::table
+        .filter(ballots::poll_id.eq(poll))
+        .order(ballots::idx)
+        .select(CastMethod::as_select())
+        .load(conn)
 }
 
 /// How each ballot of one voter was cast.
@@ -165,17 +163,10 @@ pub fn list_cast_methods_by_credential(
     poll: &PollId,
     credential: &str,
 ) -> Result<Vec<CastMethod>> {
-    let columns = (
-        ballots::idx,
-        ballots::channel,
-        ballots::level,
-        ballots::serial_digest,
-        ballots::attested_by,
-    );
     ballots::table
         .filter(ballots::poll_id.eq(poll))
         .filter(ballots::credential.eq(credential))
-        .select(columns)
+        .select(CastMethod::as_select())
         .load(conn)
 }
 

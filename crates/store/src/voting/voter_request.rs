@@ -6,7 +6,7 @@ use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
 use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
-use crate::voting::poll::polls;
+use crate::voting::poll::ids_in_phases;
 use crate::voting::slip_delivery::is_delivered_sql;
 use crate::voting::voter::{VoterSummary, poll_voters};
 use crate::{Connection, Result, Timestamp, column_enum, table};
@@ -120,9 +120,7 @@ pub fn list_polls(
     community: &CommunityId,
     states: &[Phase],
 ) -> Result<Vec<PollId>> {
-    let rows =
-        polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
-    rows.select(polls::id).load(conn)
+    ids_in_phases(conn, community, states)
 }
 
 /// Returns the number and holders of each voter who has a request and matches `holder`. Only voters
@@ -142,17 +140,21 @@ pub fn list_requesters(
     rows.select((poll_voters::number, poll_voters::holders)).load(conn)
 }
 
+#[diesel::dsl::auto_type]
+fn join_voters() -> _ {
+    let same_poll = poll_voters::poll_id.eq(voter_requests::poll_id);
+    let same_voter = same_poll.and(poll_voters::number.eq(voter_requests::number));
+    voter_requests::table.inner_join(poll_voters::table.on(same_voter))
+}
+
 /// The requests of a poll that have not ended, with their voters, oldest first.
 pub fn list_open_requests(
     conn: &mut Connection,
     poll: &PollId,
 ) -> Result<Vec<(VoterRequest, VoterSummary)>> {
-    let same_voter = poll_voters::poll_id
-        .eq(voter_requests::poll_id)
-        .and(poll_voters::number.eq(voter_requests::number));
-    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
-    let rows =
-        rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
+    let rows = join_voters()
+        .filter(voter_requests::poll_id.eq(poll))
+        .filter(voter_requests::ended_at.is_null());
     rows.order(voter_requests::id)
         .select((VoterRequest::as_select(), VoterSummary::as_select()))
         .load(conn)
@@ -178,11 +180,7 @@ pub fn list_awaiting_delivery(
     conn: &mut Connection,
     poll: &PollId,
 ) -> Result<Vec<(VoterRequest, String)>> {
-    let same_voter = poll_voters::poll_id
-        .eq(voter_requests::poll_id)
-        .and(poll_voters::number.eq(voter_requests::number));
-    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
-    let rows = rows
+    let rows = join_voters()
         .filter(voter_requests::poll_id.eq(poll))
         .filter(voter_requests::wants.eq(RequestKind::Slip));
     let rows = rows.filter(sql::<Bool>(AWAITS_DELIVERY_SQL)).order(voter_requests::asked_at);
