@@ -3,39 +3,37 @@
 use std::collections::HashMap;
 
 use crate::base::prelude::*;
-use crate::base::schema::accounts;
 use crate::ids::AccountId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, load_in_batches, plus_one, table};
 
-/// Somebody who can sign in.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = accounts, treat_none_as_default_value = false)]
-pub struct Account {
-    /// UUIDv7.
-    pub id: AccountId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The login name. It is unique and in lower case.
-    pub login: String,
-    /// The name that colleagues see.
-    pub name: String,
-    /// Password hash (argon2id) in PHC format.
-    pub password: String,
-    /// The phone number, encrypted.
-    pub phone: Option<String>,
-    /// Whether this is an operator's account.
-    pub operator: bool,
-    pub created_at: Timestamp,
+table! {
+    /// Somebody who can sign in.
+    pub struct Account in accounts (id) {
+        /// UUIDv7.
+        pub id: AccountId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The login name. It is unique and in lower case.
+        pub login: String,
+        /// The name that colleagues see.
+        pub name: String,
+        /// Password hash (argon2id) in PHC format.
+        pub password: String,
+        /// The phone number, encrypted.
+        pub phone: Option<String>,
+        /// Whether this is an operator's account.
+        pub operator: bool,
+        pub created_at: Timestamp,
+    }
 }
 
 /// Inserts an account. Returns `StoreError::Duplicate` if the login is already taken.
 pub fn add(conn: &mut Connection, account: &Account) -> Result<()> {
-    diesel::insert_into(accounts::table).values(account).execute(conn)?;
-    Ok(())
+    diesel::insert_into(accounts::table).values(account).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &AccountId) -> Result<Option<Account>> {
-    Ok(accounts::table.find(id).select(Account::as_select()).first(conn).optional()?)
+    accounts::table.find(id).first_optional(conn)
 }
 
 /// The accounts of operators, oldest first.
@@ -43,29 +41,21 @@ pub fn operators(conn: &mut Connection) -> Result<Vec<Account>> {
     let rows = accounts::table
         .filter(accounts::operator.eq(true))
         .order((accounts::created_at, accounts::id));
-    Ok(rows.select(Account::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Finds an account by its lower-case login.
 pub fn by_login(conn: &mut Connection, login: &str) -> Result<Option<Account>> {
-    Ok(accounts::table
-        .filter(accounts::login.eq(login))
-        .select(Account::as_select())
-        .first(conn)
-        .optional()?)
+    accounts::table.filter(accounts::login.eq(login)).first_optional(conn)
 }
 
 pub fn names(conn: &mut Connection, ids: &[&AccountId]) -> Result<Vec<(AccountId, String)>> {
-    let mut names = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
-        names.extend(
-            accounts::table
-                .filter(accounts::id.eq_any(ids))
-                .select((accounts::id, accounts::name))
-                .load(conn)?,
-        );
-    }
-    Ok(names)
+    load_in_batches(ids, |ids| {
+        accounts::table
+            .filter(accounts::id.eq_any(ids))
+            .select((accounts::id, accounts::name))
+            .load(conn)
+    })
 }
 
 /// The logins of these accounts, by id.
@@ -82,11 +72,11 @@ pub fn logins(conn: &mut Connection, ids: &[&AccountId]) -> Result<HashMap<Accou
 
 /// Counts the accounts that have no phone, apart from erased ones.
 pub fn count_without_phone(conn: &mut Connection) -> Result<i64> {
-    Ok(accounts::table
+    accounts::table
         .filter(accounts::phone.is_null())
         .filter(accounts::password.ne(""))
         .count()
-        .get_result(conn)?)
+        .get_result(conn)
 }
 
 /// Locks an account, so that its password cannot change until the transaction ends. Returns the
@@ -95,14 +85,13 @@ pub fn lock(conn: &mut Connection, id: &AccountId) -> Result<Option<String>> {
     // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
     // engines.
     let row = diesel::update(accounts::table.find(id)).set(accounts::version.eq(accounts::version));
-    Ok(row.returning(accounts::password).get_result(conn).optional()?)
+    row.returning(accounts::password).get_optional(conn)
 }
 
 pub fn set_password_hash(conn: &mut Connection, id: &AccountId, password: &str) -> Result<()> {
     let change =
         (accounts::password.eq(password), accounts::version.eq(plus_one(accounts::version)));
-    diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(accounts::table.find(id)).set(change).run(conn)
 }
 
 /// Sets name and encrypted phone number, unless the row was changed since `version`. Returns
@@ -126,8 +115,7 @@ pub fn set_profile(
 /// Gives the account the operator role.
 pub fn make_operator(conn: &mut Connection, id: &AccountId) -> Result<()> {
     let change = (accounts::operator.eq(true), accounts::version.eq(plus_one(accounts::version)));
-    diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(accounts::table.find(id)).set(change).run(conn)
 }
 
 /// Erases login, name, phone number and password. The row stays, because the service's audit log
@@ -143,6 +131,5 @@ pub fn erase(conn: &mut Connection, id: &AccountId) -> Result<()> {
         accounts::password.eq(""),
         accounts::phone.eq(None::<String>),
     );
-    diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(accounts::table.find(id)).set(change).run(conn)
 }

@@ -3,39 +3,39 @@
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 
 use crate::StoreError;
+use crate::accounts::membership::memberships;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::base::schema::{communities, memberships};
 use crate::base::search::{Pattern, matches_pattern};
 use crate::ids::{AccountId, CommunityId, OfficeId};
-use crate::{Connection, Result, StoredDate, Timestamp, plus_one};
+use crate::{Connection, Result, StoredDate, Timestamp, plus_one, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = communities, treat_none_as_default_value = false)]
-pub struct Community {
-    /// UUIDv7.
-    pub id: CommunityId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub name: String,
-    pub address: String,
-    /// Id of the rule set.
-    pub rules: String,
-    /// IANA name of the time zone.
-    pub time_zone: String,
-    pub created_at: Timestamp,
-    /// The date on which the preparatory group was formed.
-    pub group_formed_on: Option<StoredDate>,
-    /// For a rehearsal, the id of the real community; `None` for a real community.
-    pub rehearsal_of: Option<CommunityId>,
-    /// For a rehearsal, the time at which it will be deleted.
-    pub wipe_at: Option<Timestamp>,
-    /// The subdistrict office whose staff supervise it.
-    pub office_id: Option<OfficeId>,
-    /// Set if the community uses the national rules only because its place has no rule set.
-    pub unsupported_place: Option<UnsupportedPlace>,
-    /// The revision of its place's rules that the community has been told about.
-    pub place_revision: i64,
+table! {
+    pub struct Community in communities (id) {
+        /// UUIDv7.
+        pub id: CommunityId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub name: String,
+        pub address: String,
+        /// Id of the rule set.
+        pub rules: String,
+        /// IANA name of the time zone.
+        pub time_zone: String,
+        pub created_at: Timestamp,
+        /// The date on which the preparatory group was formed.
+        pub group_formed_on: Option<StoredDate>,
+        /// For a rehearsal, the id of the real community; `None` for a real community.
+        pub rehearsal_of: Option<CommunityId>,
+        /// For a rehearsal, the time at which it will be deleted.
+        pub wipe_at: Option<Timestamp>,
+        /// The subdistrict office whose staff supervise it.
+        pub office_id: Option<OfficeId>,
+        /// Set if the community uses the national rules only because its place has no rule set.
+        pub unsupported_place: Option<UnsupportedPlace>,
+        /// The revision of its place's rules that the community has been told about.
+        pub place_revision: i64,
+    }
 }
 
 /// A filter for listing communities. All conditions that are set must match.
@@ -52,13 +52,14 @@ pub struct Filter {
     pub without_rehearsals: bool,
 }
 
+diesel::allow_tables_to_appear_in_same_query!(memberships, communities);
+
 pub fn add(conn: &mut Connection, community: &Community) -> Result<()> {
-    diesel::insert_into(communities::table).values(community).execute(conn)?;
-    Ok(())
+    diesel::insert_into(communities::table).values(community).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
-    Ok(communities::table.find(id).select(Community::as_select()).first(conn).optional()?)
+    communities::table.find(id).first_optional(conn)
 }
 
 /// Like [`by_id`], for an id that another row refers to.
@@ -67,16 +68,15 @@ pub fn get(conn: &mut Connection, id: &CommunityId) -> Result<Community> {
 }
 
 pub fn rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
-    let rows =
-        communities::table.filter(communities::rehearsal_of.eq(id)).select(Community::as_select());
-    Ok(rows.first(conn).optional()?)
+    let rows = communities::table.filter(communities::rehearsal_of.eq(id));
+    rows.first_optional(conn)
 }
 
 pub fn expired_rehearsals(conn: &mut Connection, now: Timestamp) -> Result<Vec<Community>> {
     let rows = communities::table
         .filter(communities::rehearsal_of.is_not_null())
         .filter(communities::wipe_at.le(now));
-    Ok(rows.order(communities::wipe_at).limit(10).select(Community::as_select()).load(conn)?)
+    rows.order(communities::wipe_at).limit(10).load(conn)
 }
 
 /// Locks the community until the transaction ends, so that only one transaction at a time assigns
@@ -95,7 +95,7 @@ pub fn page(
     after: &str,
     limit: i64,
 ) -> Result<Vec<Community>> {
-    let mut rows = communities::table.select(Community::as_select()).into_boxed::<MultiBackend>();
+    let mut rows = communities::table.into_boxed::<MultiBackend>();
     if let Some((account, offices)) = &filter.seen_by {
         let with_role = memberships::table
             .filter(memberships::account_id.eq(account))
@@ -121,7 +121,7 @@ pub fn page(
         rows = rows.filter(communities::rehearsal_of.is_null());
     }
 
-    Ok(rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)?)
+    rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)
 }
 
 /// Whether a community belongs to one of these offices.
@@ -143,8 +143,7 @@ pub fn set_office(
         communities::office_id.eq(office),
         communities::version.eq(plus_one(communities::version)),
     );
-    diesel::update(communities::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(communities::table.find(id)).set(change).run(conn)
 }
 
 /// Updates a community, unless it was changed since `community.version`. Returns whether it was

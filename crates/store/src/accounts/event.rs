@@ -1,9 +1,8 @@
 //! The history of staff accounts: who could have used them, and under which names.
 
 use crate::base::prelude::*;
-use crate::base::schema::account_events;
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     pub enum EventKind {
@@ -30,27 +29,27 @@ column_enum! {
     }
 }
 
-/// Something that happened to an account. [`EventKind`] explains the optional fields.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = account_events, treat_none_as_default_value = false)]
-pub struct Event {
-    /// UUIDv7.
-    pub id: String,
-    pub account_id: AccountId,
-    pub kind: EventKind,
-    /// When the event takes effect.
-    pub at: Timestamp,
-    /// `None` if the event applies in every community.
-    pub community_id: Option<CommunityId>,
-    pub by_id: Option<AccountId>,
-    pub as_of: Timestamp,
-    pub subject: Option<String>,
-    pub name: Option<String>,
+table! {
+    /// Something that happened to an account. [`EventKind`] explains the optional fields.
+    #[derive(Debug, Clone)]
+    pub struct Event in account_events (id) {
+        /// UUIDv7.
+        pub id: String,
+        pub account_id: AccountId,
+        pub kind: EventKind,
+        /// When the event takes effect.
+        pub at: Timestamp,
+        /// `None` if the event applies in every community.
+        pub community_id: Option<CommunityId>,
+        pub by_id: Option<AccountId>,
+        pub as_of: Timestamp,
+        pub subject: Option<String>,
+        pub name: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, event: &Event) -> Result<()> {
-    diesel::insert_into(account_events::table).values(event).execute(conn)?;
-    Ok(())
+    diesel::insert_into(account_events::table).values(event).run(conn)
 }
 
 /// Lists an account's events, oldest first.
@@ -58,7 +57,7 @@ pub fn list(conn: &mut Connection, account: &AccountId) -> Result<Vec<Event>> {
     let rows = account_events::table
         .filter(account_events::account_id.eq(account))
         .order((account_events::at, account_events::id));
-    Ok(rows.select(Event::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Lists the events that apply only in this community, oldest first.
@@ -66,11 +65,10 @@ pub fn list_in_community(conn: &mut Connection, community: &CommunityId) -> Resu
     let rows = account_events::table
         .filter(account_events::community_id.eq(community))
         .order((account_events::at, account_events::id));
-    Ok(rows.select(Event::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub(super) fn delete_all(conn: &mut Connection, account: &AccountId) -> Result<()> {
     let rows = account_events::table.filter(account_events::account_id.eq(account));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }

@@ -2,10 +2,10 @@
 
 use yepiao_crypto::hash::Digest;
 
+use crate::accounts::community::communities;
 use crate::base::prelude::*;
-use crate::base::schema::{communities, feed_events, feeds};
 use crate::ids::{CommunityId, EventId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// What happened. Later releases may add types.
@@ -29,18 +29,26 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable, Clone, Debug)]
-#[diesel(table_name = feed_events, treat_none_as_default_value = false)]
-pub struct Event {
-    pub id: EventId,
-    pub community_id: CommunityId,
-    /// Counts from 1 in each community. Unlike ids, positions are used again after a restore.
-    pub position: i64,
-    pub kind: EventType,
-    pub at: Timestamp,
-    pub poll_id: Option<PollId>,
-    /// The roll version, owner registration or nomination, depending on the kind.
-    pub object_id: Option<String>,
+table! {
+    #[derive(Clone, Debug)]
+    pub struct Event in feed_events (id) {
+        pub id: EventId,
+        pub community_id: CommunityId,
+        /// Counts from 1 in each community. Unlike ids, positions are used again after a restore.
+        pub position: i64,
+        pub kind: EventType,
+        pub at: Timestamp,
+        pub poll_id: Option<PollId>,
+        /// The roll version, owner registration or nomination, depending on the kind.
+        pub object_id: Option<String>,
+    }
+}
+
+diesel::table! {
+    feeds (community_id) {
+        community_id -> Text,
+        last_position -> BigInt,
+    }
 }
 
 /// Returns the next position, and locks the feed until the transaction ends. If two transactions
@@ -49,20 +57,18 @@ pub fn reserve_position(conn: &mut Connection, community: &CommunityId) -> Resul
     let reserved = diesel::update(feeds::table.find(community))
         .set(feeds::last_position.eq(plus_one(feeds::last_position)))
         .returning(feeds::last_position)
-        .get_result(conn)
-        .optional()?;
+        .get_optional(conn)?;
     if let Some(position) = reserved {
         return Ok(position);
     }
 
     let row = (feeds::community_id.eq(community), feeds::last_position.eq(1));
-    diesel::insert_into(feeds::table).values(row).execute(conn)?;
+    diesel::insert_into(feeds::table).values(row).run(conn)?;
     Ok(1)
 }
 
 pub fn add(conn: &mut Connection, event: &Event) -> Result<()> {
-    diesel::insert_into(feed_events::table).values(event).execute(conn)?;
-    Ok(())
+    diesel::insert_into(feed_events::table).values(event).run(conn)
 }
 
 /// Tells the clients of every community about a restore.
@@ -90,7 +96,7 @@ pub(crate) fn add_restores(conn: &mut Connection, restoration: &str, now: Timest
 /// Returns 0 if the feed is empty.
 pub fn last_position(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let row = feeds::table.find(community).select(feeds::last_position);
-    Ok(row.first::<i64>(conn).optional()?.unwrap_or(0))
+    Ok(row.first_optional::<i64>(conn)?.unwrap_or(0))
 }
 
 pub fn find_position(
@@ -99,7 +105,7 @@ pub fn find_position(
     id: &EventId,
 ) -> Result<Option<i64>> {
     let row = feed_events::table.find(id).filter(feed_events::community_id.eq(community));
-    Ok(row.select(feed_events::position).first(conn).optional()?)
+    row.select(feed_events::position).first_optional(conn)
 }
 
 /// Returns the position of the latest `feed.restored` event.
@@ -108,7 +114,7 @@ pub fn find_last_restore(conn: &mut Connection, community: &CommunityId) -> Resu
         .filter(feed_events::community_id.eq(community))
         .filter(feed_events::kind.eq(EventType::FeedRestored))
         .order(feed_events::position.desc());
-    Ok(rows.select(feed_events::position).first(conn).optional()?)
+    rows.select(feed_events::position).first_optional(conn)
 }
 
 /// Returns up to `limit` events after the position `after`, oldest first.
@@ -122,5 +128,5 @@ pub fn page(
         .filter(feed_events::community_id.eq(community))
         .filter(feed_events::position.gt(after))
         .order(feed_events::position);
-    Ok(rows.limit(limit).select(Event::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }

@@ -2,11 +2,11 @@
 
 use yepiao_assembly::role::Role as Office;
 
+use crate::accounts::account::accounts;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, memberships};
 use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     #[derive(PartialOrd, Ord)]
@@ -40,22 +40,22 @@ impl Role {
     }
 }
 
-/// One role of one account in one community.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = memberships, treat_none_as_default_value = false)]
-pub struct Membership {
-    pub community_id: CommunityId,
-    pub account_id: AccountId,
-    pub role: Role,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The names of the buildings assigned to a canvasser, as a JSON array.
-    pub buildings: String,
-    /// Whether the person works for the property management company.
-    pub property_staff: bool,
-    /// The account that granted the role; `None` if it was granted on the command line.
-    pub granted_by: Option<AccountId>,
-    pub granted_at: Timestamp,
+table! {
+    /// One role of one account in one community.
+    pub struct Membership in memberships (community_id, account_id, role) {
+        pub community_id: CommunityId,
+        pub account_id: AccountId,
+        pub role: Role,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The names of the buildings assigned to a canvasser, as a JSON array.
+        pub buildings: String,
+        /// Whether the person works for the property management company.
+        pub property_staff: bool,
+        /// The account that granted the role; `None` if it was granted on the command line.
+        pub granted_by: Option<AccountId>,
+        pub granted_at: Timestamp,
+    }
 }
 
 /// A row of the staff list.
@@ -66,18 +66,17 @@ pub struct StaffRow {
     pub name: String,
 }
 
+diesel::joinable!(memberships -> accounts (account_id));
+diesel::allow_tables_to_appear_in_same_query!(memberships, accounts);
+
 /// Inserts a membership. Returns `StoreError::Duplicate` if the account already has this role.
 pub fn add(conn: &mut Connection, membership: &Membership) -> Result<()> {
-    diesel::insert_into(memberships::table).values(membership).execute(conn)?;
-    Ok(())
+    diesel::insert_into(memberships::table).values(membership).run(conn)
 }
 
 pub fn list_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec<Membership>> {
     let rows = memberships::table.filter(memberships::account_id.eq(account));
-    Ok(rows
-        .order((memberships::community_id, memberships::role))
-        .select(Membership::as_select())
-        .load(conn)?)
+    rows.order((memberships::community_id, memberships::role)).load(conn)
 }
 
 pub fn list_in_community(
@@ -88,7 +87,7 @@ pub fn list_in_community(
     let rows = memberships::table
         .filter(memberships::community_id.eq(community))
         .filter(memberships::account_id.eq(account));
-    Ok(rows.order(memberships::role).select(Membership::as_select()).load(conn)?)
+    rows.order(memberships::role).load(conn)
 }
 
 /// A page of a community's staff, ordered by account and role.
@@ -108,7 +107,7 @@ pub fn page(
             .order((memberships::account_id, memberships::role))
             .limit(limit)
             .select((Membership::as_select(), accounts::login, accounts::name));
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// Up to `limit` memberships of all communities with their accounts, oldest first.
@@ -117,7 +116,7 @@ pub fn all(conn: &mut Connection, limit: i64) -> Result<Vec<StaffRow>> {
         .inner_join(accounts::table)
         .order((memberships::granted_at, memberships::role))
         .limit(limit);
-    Ok(rows.select((Membership::as_select(), accounts::login, accounts::name)).load(conn)?)
+    rows.select((Membership::as_select(), accounts::login, accounts::name)).load(conn)
 }
 
 /// Sets a canvasser's buildings, unless the row was changed since `version`. Returns whether it was
@@ -159,5 +158,5 @@ pub fn count(conn: &mut Connection, community: &CommunityId, role: Role) -> Resu
     let rows = memberships::table
         .filter(memberships::community_id.eq(community))
         .filter(memberships::role.eq(role));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }

@@ -1,27 +1,26 @@
 //! One-time codes for staff accounts. Unlike owners' codes, they do not belong to a community.
 
+use self::staff_codes::dsl;
 use crate::base::prelude::*;
-use crate::base::schema::code_limits;
-use crate::base::schema::staff_codes::{self, dsl};
-use crate::{Connection, Result, Timestamp, column_plus, plus_one};
+use crate::owners::code::code_limits;
+use crate::{Connection, Result, Timestamp, column_plus, plus_one, table};
 
-/// Both digests are computed with a secret key.
-#[derive(Insertable)]
-#[diesel(table_name = staff_codes, treat_none_as_default_value = false)]
-pub struct StaffCode {
-    /// UUIDv7.
-    pub id: String,
-    /// Digest of the account, and of the phone that got the code.
-    pub recipient_digest: String,
-    pub digest: String,
-    /// Number of attempts to enter the code.
-    pub attempts: i64,
-    pub expires_at: Timestamp,
+table! {
+    /// Both digests are computed with a secret key.
+    pub struct StaffCode in staff_codes (id) {
+        /// UUIDv7.
+        pub id: String,
+        /// Digest of the account, and of the phone that got the code.
+        pub recipient_digest: String,
+        pub digest: String,
+        /// Number of attempts to enter the code.
+        pub attempts: i64,
+        pub expires_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {
-    diesel::insert_into(staff_codes::table).values(code).execute(conn)?;
-    Ok(())
+    diesel::insert_into(staff_codes::table).values(code).run(conn)
 }
 
 /// Counts an attempt at each of a recipient's codes that has attempts left, and returns their ids
@@ -37,7 +36,7 @@ pub fn increment_attempts(
         .filter(dsl::expires_at.gt(now));
     let update = diesel::update(rows.filter(dsl::attempts.lt(max)))
         .set(dsl::attempts.eq(plus_one(dsl::attempts)));
-    Ok(update.returning((dsl::id, dsl::digest)).load(conn)?)
+    update.returning((dsl::id, dsl::digest)).load(conn)
 }
 
 /// Returns whether there was such a code.
@@ -51,15 +50,11 @@ pub fn delete_untried(conn: &mut Connection, id: &str) -> Result<bool> {
 }
 
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
-    diesel::delete(staff_codes::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
-    Ok(())
+    diesel::delete(staff_codes::table.filter(dsl::expires_at.lt(now))).run(conn)
 }
 
 /// Takes one use off the rate limit for `key`.
 pub fn refund_rate_limit(conn: &mut Connection, key: &str) -> Result<()> {
     let row = code_limits::table.find(key).filter(code_limits::sent.gt(0));
-    diesel::update(row)
-        .set(code_limits::sent.eq(column_plus(code_limits::sent, -1)))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(row).set(code_limits::sent.eq(column_plus(code_limits::sent, -1))).run(conn)
 }

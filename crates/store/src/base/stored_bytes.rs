@@ -5,12 +5,15 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
+use self::stored_bytes::dsl;
+use crate::accounts::community::communities;
+use crate::base::file::files;
 use crate::base::prelude::*;
-use crate::base::schema::stored_bytes::{self, dsl};
-use crate::base::schema::{communities, door_photos, files, roll_imports, roll_units};
 use crate::ids::{CommunityId, PollId};
-use crate::owners::roll_import::ImportStatus;
-use crate::{Connection, Result, column_plus};
+use crate::owners::roll_import::{ImportStatus, roll_imports};
+use crate::owners::roll_unit::roll_units;
+use crate::voting::visit::door_photos;
+use crate::{Connection, Result, column_plus, table};
 
 // Both engines take `octet_length` from the row's header, without reading the value.
 const PHOTO_BYTES_SQL: &str = "CAST(coalesce(sum(octet_length(sealed) * 3 / 4), 0) AS BIGINT)";
@@ -20,13 +23,13 @@ const FILE_BYTES_SQL: &str = "CAST(coalesce(sum(bytes), 0) AS BIGINT)";
 /// The nominal size of a roll row, which is about that of a flat with two owners.
 pub const UNIT_BYTES: usize = 512;
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = stored_bytes)]
-pub struct StoredBytes {
-    pub community_id: CommunityId,
-    pub bytes: i64,
-    /// The community's usage when quotas were introduced.
-    pub initial_bytes: i64,
+table! {
+    pub struct StoredBytes in stored_bytes (community_id) {
+        pub community_id: CommunityId,
+        pub bytes: i64,
+        /// The community's usage when quotas were introduced.
+        pub initial_bytes: i64,
+    }
 }
 
 /// Returns the community whose quotas apply. For a rehearsal, this is the real community.
@@ -34,8 +37,7 @@ pub fn find_payer(conn: &mut Connection, community: &CommunityId) -> Result<Comm
     let original: Option<Option<CommunityId>> = communities::table
         .find(community)
         .select(communities::rehearsal_of)
-        .first(conn)
-        .optional()?;
+        .first_optional(conn)?;
     Ok(original.flatten().unwrap_or_else(|| community.to_owned()))
 }
 
@@ -51,7 +53,7 @@ pub fn add(conn: &mut Connection, community: &CommunityId, bytes: i64) -> Result
         .set(dsl::bytes.eq(column_plus(dsl::bytes, bytes)));
     if update.execute(conn)? == 0 && bytes > 0 {
         let row = StoredBytes { community_id, bytes, initial_bytes: 0 };
-        diesel::insert_into(stored_bytes::table).values(row).execute(conn)?;
+        diesel::insert_into(stored_bytes::table).values(row).run(conn)?;
     }
     Ok(())
 }
@@ -69,18 +71,12 @@ pub(crate) fn add_units(
 
 /// Returns the totals of these communities, omitting those that have never stored anything.
 pub fn list(conn: &mut Connection, community_ids: &[&CommunityId]) -> Result<Vec<StoredBytes>> {
-    Ok(stored_bytes::table
-        .filter(dsl::community_id.eq_any(community_ids))
-        .select(StoredBytes::as_select())
-        .load(conn)?)
+    stored_bytes::table.filter(dsl::community_id.eq_any(community_ids)).load(conn)
 }
 
 /// Returns the totals that are at least `min_bytes`.
 pub fn list_large(conn: &mut Connection, min_bytes: i64) -> Result<Vec<StoredBytes>> {
-    Ok(stored_bytes::table
-        .filter(dsl::bytes.ge(min_bytes))
-        .select(StoredBytes::as_select())
-        .load(conn)?)
+    stored_bytes::table.filter(dsl::bytes.ge(min_bytes)).load(conn)
 }
 
 /// Returns the community and size of each open import. Imports are few, so they are measured on
@@ -91,7 +87,7 @@ pub fn list_import_bytes(
 ) -> Result<Vec<(CommunityId, i64)>> {
     let rows = roll_imports::table.filter(roll_imports::community_id.eq_any(ids));
     let rows = rows.filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)?)
+    rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)
 }
 
 /// Subtracts these polls' visit photos from the total. Call it before deleting them.

@@ -2,17 +2,20 @@
 //! restore.
 
 use crate::base::prelude::*;
-use crate::base::schema::board_marks;
 use crate::ids::CommunityId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-#[derive(Queryable)]
-pub struct BoardMark {
-    /// The number of the first entry after the mark.
-    pub next_number: i64,
-    pub is_restore: bool,
-    /// `None` until the service has opened the database.
-    pub at: Option<Timestamp>,
+table! {
+    pub struct BoardMark in board_marks (community_id, next_number) {
+        /// The number of the first entry after the mark.
+        pub next_number: i64,
+        pub is_restore: bool,
+        /// `None` until the service has opened the database.
+        pub at: Option<Timestamp>,
+    }
+    other columns {
+        community_id: CommunityId,
+    }
 }
 
 /// The marks of a community's board, oldest first.
@@ -20,25 +23,21 @@ pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<BoardM
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .order(board_marks::next_number);
-    Ok(rows
-        .select((board_marks::next_number, board_marks::is_restore, board_marks::at))
-        .load(conn)?)
+    rows.select(BoardMark::as_select()).load(conn)
 }
 
 /// Adds a restore marker to every board. The number floors must be raised first.
 pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
     let insert = "INSERT INTO board_marks (community_id, next_number, is_restore) \
          SELECT community_id, last_entry + 1, TRUE FROM number_floors";
-    diesel::sql_query(insert).execute(conn)?;
-    Ok(())
+    diesel::sql_query(insert).run(conn)
 }
 
 /// Sets the time of every undated marker to `now`.
 pub fn set_missing_times(conn: &mut Connection, now: Timestamp) -> Result<()> {
     diesel::update(board_marks::table.filter(board_marks::at.is_null()))
         .set(board_marks::at.eq(now))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Like [`set_missing_times`], but for one community.
@@ -50,6 +49,5 @@ pub fn date_in_community(
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .filter(board_marks::at.is_null());
-    diesel::update(rows).set(board_marks::at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(board_marks::at.eq(now)).run(conn)
 }

@@ -4,15 +4,16 @@ use diesel::dsl::{max, min};
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::course::Phase;
 
-use crate::base::file::OwnerKind;
+use crate::accounts::company_staff::company_staff;
+use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
-use crate::base::schema::{
-    board_entries, company_staff, files, meetings, named_lists, poll_origins, polls, results,
-};
-use crate::governance::board::BoardEntryRow;
-use crate::governance::meeting::MeetingState;
-use crate::governance::named_list::{ListRow, StoredListState};
+use crate::governance::board::{BoardEntryRow, board_entries};
+use crate::governance::meeting::{MeetingState, meetings};
+use crate::governance::named_list::{ListRow, StoredListState, named_lists};
 use crate::ids::{CommunityId, MeetingId, NamedListId, PollId, TermId};
+use crate::voting::count::results;
+use crate::voting::poll::polls;
+use crate::voting::poll_origin::poll_origins;
 use crate::{Connection, Result, StoredDate, Timestamp};
 
 const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
@@ -20,7 +21,8 @@ const ABOUT_RULES: [&str; 2] =
     [r#"%"subject":"rules_of_procedure"%"#, r#"%"subject":"management_rules"%"#];
 
 /// A poll without its rules and state machine.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = polls)]
 pub struct PollItemsRow {
     pub community_id: CommunityId,
     pub id: PollId,
@@ -33,7 +35,8 @@ pub struct PollItemsRow {
 }
 
 /// A meeting without its minutes.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = meetings)]
 pub struct MeetingPlanRow {
     pub community_id: CommunityId,
     pub id: MeetingId,
@@ -60,16 +63,7 @@ pub fn list_polls(
                 .or(polls::items.like(ABOUT_COMPANY)),
         );
 
-    let mut rows: Vec<PollItemsRow> = rows
-        .select((
-            polls::community_id,
-            polls::id,
-            polls::state,
-            polls::public_since,
-            polls::items,
-            polls::meaning,
-        ))
-        .load(conn)?;
+    let mut rows: Vec<PollItemsRow> = rows.select(PollItemsRow::as_select()).load(conn)?;
     rows.sort_by(|one, other| one.id.cmp(&other.id));
     Ok(rows)
 }
@@ -84,16 +78,7 @@ pub fn list_polls_on_rules(
         .filter(polls::community_id.eq(community))
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
         .filter(polls::items.like(procedure).or(polls::items.like(management)));
-    Ok(rows
-        .select((
-            polls::community_id,
-            polls::id,
-            polls::state,
-            polls::public_since,
-            polls::items,
-            polls::meaning,
-        ))
-        .load(conn)?)
+    rows.select(PollItemsRow::as_select()).load(conn)
 }
 
 /// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
@@ -105,7 +90,7 @@ pub fn list_answered_petitions(
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))
         .filter(polls::state.ne_all([Phase::Draft, Phase::Cancelled]));
-    Ok(rows.select(poll_origins::petition_id).load(conn)?)
+    rows.select(poll_origins::petition_id).load(conn)
 }
 
 /// Returns the id, count time and certificate of each given poll that has been counted.
@@ -114,7 +99,7 @@ pub fn list_certificates(
     polls: &[&PollId],
 ) -> Result<Vec<(PollId, Timestamp, String)>> {
     let rows = results::table.filter(results::poll_id.eq_any(polls));
-    Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
+    rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)
 }
 
 /// Returns the given document folders that contain at least one file.
@@ -122,7 +107,7 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
     let rows = files::table
         .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
         .filter(files::owner_id.eq_any(folders));
-    Ok(rows.select(files::owner_id).load(conn)?)
+    rows.select(files::owner_id).load(conn)
 }
 
 /// The owners of the files in joint folders, such as `POLL/minutes,summary`, for the polls whose ids
@@ -132,7 +117,7 @@ pub fn list_joint_folders(conn: &mut Connection, first: &str, last: &str) -> Res
         .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
         .filter(files::owner_id.between(first, format!("{last}z")))
         .filter(files::owner_id.like("%/%,%"));
-    Ok(rows.select(files::owner_id).distinct().order(files::owner_id).load(conn)?)
+    rows.select(files::owner_id).distinct().order(files::owner_id).load(conn)
 }
 
 /// The published and the closed recorded votes about the property company or the community's rules.
@@ -148,7 +133,7 @@ pub fn list_recorded_votes(
         .filter(
             content.like(ABOUT_COMPANY).or(content.like(procedure)).or(content.like(management)),
         );
-    Ok(rows.select(ListRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn list_meetings(
@@ -159,15 +144,7 @@ pub fn list_meetings(
     let rows = meetings::table
         .filter(meetings::community_id.eq_any(communities))
         .filter(meetings::term_id.eq_any(terms));
-    Ok(rows
-        .select((
-            meetings::community_id,
-            meetings::id,
-            meetings::state,
-            meetings::day,
-            meetings::plan,
-        ))
-        .load(conn)?)
+    rows.select(MeetingPlanRow::as_select()).load(conn)
 }
 
 /// Returns the board entries about service contracts, financial accounts and the maintenance fund,
@@ -183,7 +160,7 @@ pub fn list_entries(
             EntryKind::Fund,
         ]),
     );
-    Ok(rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?)
+    rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)
 }
 
 /// When each community last posted its rules on the board.
@@ -195,7 +172,7 @@ pub fn list_rules_postings(
         .filter(board_entries::community_id.eq_any(communities))
         .filter(board_entries::kind.eq(EntryKind::Rules))
         .group_by(board_entries::community_id);
-    Ok(rows.select((board_entries::community_id, max(board_entries::posted_at))).load(conn)?)
+    rows.select((board_entries::community_id, max(board_entries::posted_at))).load(conn)
 }
 
 /// Returns when each community's earliest property company account was added.
@@ -206,5 +183,5 @@ pub fn list_company_admissions(
     let rows = company_staff::table
         .filter(company_staff::community_id.eq_any(communities))
         .group_by(company_staff::community_id);
-    Ok(rows.select((company_staff::community_id, min(company_staff::granted_at))).load(conn)?)
+    rows.select((company_staff::community_id, min(company_staff::granted_at))).load(conn)
 }

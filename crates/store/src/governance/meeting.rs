@@ -1,9 +1,8 @@
 //! The meetings of owners' committees.
 
 use crate::base::prelude::*;
-use crate::base::schema::meetings;
 use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
-use crate::{Connection, Result, StoredDate, Timestamp, column_enum};
+use crate::{Connection, Result, StoredDate, Timestamp, column_enum, table};
 
 column_enum! {
     pub enum MeetingState {
@@ -18,31 +17,34 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = meetings, treat_none_as_default_value = false)]
-pub struct MeetingRow {
-    /// UUIDv7.
-    pub id: MeetingId,
-    pub community_id: CommunityId,
-    pub term_id: TermId,
-    pub version: i64,
-    pub state: MeetingState,
-    pub day: StoredDate,
-    /// Time, place and agenda, as JSON.
-    pub plan: String,
-    /// The minutes, as encrypted JSON.
-    pub minutes: Option<String>,
-    /// The day on which the agenda was posted.
-    pub called_on: Option<StoredDate>,
-    pub agenda_entry: Option<BoardEntryId>,
-    /// The id of the board entry that announces the resolutions or the cancellation.
-    pub notice_entry: Option<BoardEntryId>,
-    pub created_at: Timestamp,
+table! {
+    #[derive(AsChangeset)]
+    pub struct MeetingRow in meetings (id) {
+        /// UUIDv7.
+        pub id: MeetingId,
+        #[diesel(skip_update)]
+        pub community_id: CommunityId,
+        #[diesel(skip_update)]
+        pub term_id: TermId,
+        pub version: i64,
+        pub state: MeetingState,
+        pub day: StoredDate,
+        /// Time, place and agenda, as JSON.
+        pub plan: String,
+        /// The minutes, as encrypted JSON.
+        pub minutes: Option<String>,
+        /// The day on which the agenda was posted.
+        pub called_on: Option<StoredDate>,
+        pub agenda_entry: Option<BoardEntryId>,
+        /// The id of the board entry that announces the resolutions or the cancellation.
+        pub notice_entry: Option<BoardEntryId>,
+        #[diesel(skip_update)]
+        pub created_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
-    diesel::insert_into(meetings::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(meetings::table).values(row).run(conn)
 }
 
 pub fn find(
@@ -51,7 +53,7 @@ pub fn find(
     id: &MeetingId,
 ) -> Result<Option<MeetingRow>> {
     let row = meetings::table.find(id).filter(meetings::community_id.eq(community));
-    Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// One page of a community's meetings, latest first. The page starts after the meeting with this
@@ -65,18 +67,14 @@ pub fn page(
 ) -> Result<Vec<MeetingRow>> {
     let is_earlier = meetings::day.lt(day).or(meetings::day.eq(day).and(meetings::id.lt(id)));
     let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(is_earlier);
-    Ok(rows
-        .order((meetings::day.desc(), meetings::id.desc()))
-        .limit(limit)
-        .select(MeetingRow::as_select())
-        .load(conn)?)
+    rows.order((meetings::day.desc(), meetings::id.desc())).limit(limit).load(conn)
 }
 
 pub fn count(conn: &mut Connection, community: &CommunityId, term: &TermId) -> Result<i64> {
     let rows = meetings::table
         .filter(meetings::community_id.eq(community))
         .filter(meetings::term_id.eq(term));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 /// The meetings of a term that have minutes and took place after the date `after`.
@@ -90,26 +88,14 @@ pub fn list_held(
         .filter(meetings::community_id.eq(community))
         .filter(meetings::term_id.eq(term));
     let rows = rows.filter(meetings::minutes.is_not_null()).filter(meetings::day.gt(after));
-    Ok(rows.select(MeetingRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Saves a changed meeting. The community must be locked.
 pub fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
-    let change = (
-        meetings::version.eq(row.version),
-        meetings::state.eq(row.state),
-        meetings::day.eq(row.day),
-        meetings::plan.eq(&row.plan),
-        meetings::minutes.eq(&row.minutes),
-        meetings::called_on.eq(row.called_on),
-        meetings::agenda_entry.eq(&row.agenda_entry),
-        meetings::notice_entry.eq(&row.notice_entry),
-    );
-    diesel::update(meetings::table.find(&row.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(meetings::table.find(&row.id)).set(row).run(conn)
 }
 
 pub fn remove(conn: &mut Connection, id: &MeetingId) -> Result<()> {
-    diesel::delete(meetings::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(meetings::table.find(id)).run(conn)
 }

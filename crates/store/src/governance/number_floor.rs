@@ -4,19 +4,26 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{number_floors, poll_counters};
 use crate::ids::CommunityId;
+use crate::voting::poll::poll_counters;
 use crate::{Connection, Result, Timestamp, column_plus};
 
 const MIN_JUMP: i64 = 1000;
+
+diesel::table! {
+    number_floors (community_id) {
+        community_id -> Text,
+        last_issue -> BigInt,
+        last_entry -> BigInt,
+    }
+}
 
 /// Returns the number that new issues must exceed, or 0 if the community was never restored.
 pub(crate) fn last_issue(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     Ok(number_floors::table
         .find(community)
         .select(number_floors::last_issue)
-        .first::<i64>(conn)
-        .optional()?
+        .first_optional::<i64>(conn)?
         .unwrap_or(0))
 }
 
@@ -25,8 +32,7 @@ pub fn last_entry(conn: &mut Connection, community: &CommunityId) -> Result<i64>
     Ok(number_floors::table
         .find(community)
         .select(number_floors::last_entry)
-        .first::<i64>(conn)
-        .optional()?
+        .first_optional::<i64>(conn)?
         .unwrap_or(0))
 }
 
@@ -38,7 +44,7 @@ pub(crate) fn raise_all(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let add_missing = "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT \
         id, 0, 0 FROM communities WHERE NOT EXISTS (SELECT 1 FROM number_floors WHERE \
         number_floors.community_id = communities.id)";
-    diesel::sql_query(add_missing).execute(conn)?;
+    diesel::sql_query(add_missing).run(conn)?;
 
     for (column, table) in [("last_issue", "issues"), ("last_entry", "board_entries")] {
         let raise = format!(
@@ -46,13 +52,12 @@ pub(crate) fn raise_all(conn: &mut Connection, now: Timestamp) -> Result<()> {
              {table} WHERE {table}.community_id = number_floors.community_id AND number > \
              number_floors.{column}), {column})"
         );
-        diesel::sql_query(raise).execute(conn)?;
+        diesel::sql_query(raise).run(conn)?;
     }
 
     let running =
         poll_counters::table.filter(poll_counters::state.ne_all([Phase::Filed, Phase::Cancelled]));
     diesel::update(running)
         .set(poll_counters::next_objection.eq(column_plus(poll_counters::next_objection, jump)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }

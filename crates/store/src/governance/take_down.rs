@@ -3,9 +3,8 @@
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::take_downs;
 use crate::ids::{AccountId, CommunityId, TakeDownId};
-use crate::{Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::{Connection, Result, Timestamp, column_enum, load_where_in, table};
 
 column_enum! {
     /// The kind of a public text.
@@ -41,44 +40,44 @@ column_enum! {
     pub enum Ground { PersonalData, Abuse, Other }
 }
 
-/// A take-down without its copy.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = take_downs, treat_none_as_default_value = false)]
-pub struct TakeDownRow {
-    /// UUIDv7.
-    pub id: TakeDownId,
-    pub community_id: CommunityId,
-    pub subject: Subject,
-    pub subject_id: String,
-    /// The number of a comment or a reply. 0 for the subject itself.
-    pub part: i64,
-    /// The sequence number within the subject, starting at 1.
-    pub number: i64,
-    pub scope: Scope,
-    pub ground: Option<Ground>,
-    pub taken_by: Enterer,
-    /// `None` if it was taken down before copies were kept.
-    pub account_id: Option<AccountId>,
-    pub taken_at: Timestamp,
-    /// The digests of the attachments that are kept with the copy, separated by spaces.
-    pub files: String,
-    /// When the copy is erased. `None` if there is no copy.
-    pub erase_at: Option<Timestamp>,
-    /// When the text was put back, and in which role.
-    pub undone_at: Option<Timestamp>,
-    pub undone_by: Option<Enterer>,
+table! {
+    /// A take-down without its copy.
+    #[derive(Debug, Clone)]
+    pub struct TakeDownRow in take_downs (id) {
+        /// UUIDv7.
+        pub id: TakeDownId,
+        pub community_id: CommunityId,
+        pub subject: Subject,
+        pub subject_id: String,
+        /// The number of a comment or a reply. 0 for the subject itself.
+        pub part: i64,
+        /// The sequence number within the subject, starting at 1.
+        pub number: i64,
+        pub scope: Scope,
+        pub ground: Option<Ground>,
+        pub taken_by: Enterer,
+        /// `None` if it was taken down before copies were kept.
+        pub account_id: Option<AccountId>,
+        pub taken_at: Timestamp,
+        /// The digests of the attachments that are kept with the copy, separated by spaces.
+        pub files: String,
+        /// When the copy is erased. `None` if there is no copy.
+        pub erase_at: Option<Timestamp>,
+        /// When the text was put back, and in which role.
+        pub undone_at: Option<Timestamp>,
+        pub undone_by: Option<Enterer>,
+    }
+    other columns {
+        sealed: Option<String>,
+    }
 }
 
 pub fn add(conn: &mut Connection, row: &TakeDownRow) -> Result<()> {
-    diesel::insert_into(take_downs::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(take_downs::table).values(row).run(conn)
 }
 
 pub fn set_copy(conn: &mut Connection, id: &TakeDownId, sealed_copy: &str) -> Result<()> {
-    diesel::update(take_downs::table.find(id))
-        .set(take_downs::sealed.eq(sealed_copy))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(take_downs::table.find(id)).set(take_downs::sealed.eq(sealed_copy)).run(conn)
 }
 
 pub fn mark_undone(
@@ -89,16 +88,14 @@ pub fn mark_undone(
 ) -> Result<()> {
     diesel::update(take_downs::table.find(id))
         .set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by)))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn find_copy(conn: &mut Connection, id: &TakeDownId) -> Result<Option<String>> {
     Ok(take_downs::table
         .find(id)
         .select(take_downs::sealed)
-        .first::<Option<String>>(conn)
-        .optional()?
+        .first_optional::<Option<String>>(conn)?
         .flatten())
 }
 
@@ -108,20 +105,20 @@ pub fn by_id(
     id: &TakeDownId,
 ) -> Result<Option<TakeDownRow>> {
     let row = take_downs::table.find(id).filter(take_downs::community_id.eq(community));
-    Ok(row.select(TakeDownRow::as_select()).first(conn).optional()?)
+    row.select(TakeDownRow::as_select()).first_optional(conn)
 }
 
 /// The take-downs of a subject and its parts, oldest first.
 pub fn list_by_subject(conn: &mut Connection, subject_id: &str) -> Result<Vec<TakeDownRow>> {
     let rows = take_downs::table.filter(take_downs::subject_id.eq(subject_id));
-    Ok(rows.order(take_downs::number).select(TakeDownRow::as_select()).load(conn)?)
+    rows.order(take_downs::number).select(TakeDownRow::as_select()).load(conn)
 }
 
 /// The take-downs of these subjects that are not undone.
 pub fn list_in_effect(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec<TakeDownRow>> {
     let rows =
         take_downs::table.filter(take_downs::undone_at.is_null()).select(TakeDownRow::as_select());
-    Ok(load_where_in!(conn, rows, take_downs::subject_id, subject_ids))
+    load_where_in!(conn, rows, take_downs::subject_id, subject_ids)
 }
 
 /// One page of a community's take-downs of these subjects, with ids below `before`, newest first.
@@ -136,11 +133,7 @@ pub fn page(
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::subject.eq_any(subjects))
         .filter(take_downs::id.lt(before));
-    Ok(rows
-        .order(take_downs::id.desc())
-        .limit(limit)
-        .select(TakeDownRow::as_select())
-        .load(conn)?)
+    rows.order(take_downs::id.desc()).limit(limit).select(TakeDownRow::as_select()).load(conn)
 }
 
 /// Returns the take-downs that still retain attachments.
@@ -148,7 +141,7 @@ pub fn list_with_files(conn: &mut Connection, community: &CommunityId) -> Result
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::files.ne(""));
-    Ok(rows.select(TakeDownRow::as_select()).load(conn)?)
+    rows.select(TakeDownRow::as_select()).load(conn)
 }
 
 /// The ids of the copies that expire by `until`.
@@ -160,12 +153,11 @@ pub fn list_expiring(
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::erase_at.le(until));
-    Ok(rows.select(take_downs::id).load(conn)?)
+    rows.select(take_downs::id).load(conn)
 }
 
 pub fn postpone_erasure(conn: &mut Connection, id: &TakeDownId, until: Timestamp) -> Result<()> {
-    diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).execute(conn)?;
-    Ok(())
+    diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).run(conn)
 }
 
 /// Deletes the copy and releases its attachments. The row stays, because the public notice is made
@@ -176,6 +168,5 @@ pub fn erase_copy(conn: &mut Connection, id: &TakeDownId) -> Result<()> {
         take_downs::files.eq(""),
         take_downs::erase_at.eq(None::<Timestamp>),
     );
-    diesel::update(take_downs::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(take_downs::table.find(id)).set(change).run(conn)
 }

@@ -1,11 +1,11 @@
 //! One-time codes, and counters that limit how many are sent.
 
+use self::code_limits::dsl as limits;
+use self::codes::dsl;
 use crate::base::clock::latest_credible;
 use crate::base::prelude::*;
-use crate::base::schema::code_limits::dsl as limits;
-use crate::base::schema::codes::{self, dsl};
 use crate::ids::CommunityId;
-use crate::{Connection, Result, StoreError, TimeDelta, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, StoreError, TimeDelta, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The action that a code authorises.
@@ -27,38 +27,47 @@ column_enum! {
     }
 }
 
-/// A request for a one-time code. All digests are computed with a secret key.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = codes, treat_none_as_default_value = false)]
-pub struct OneTimeCode {
-    /// Digest of the secret that identifies this request. The secret is returned to the client that
-    /// asked for the code.
-    pub id: String,
-    pub community_id: CommunityId,
-    /// The action that the code authorises.
-    pub purpose: Purpose,
-    /// Digest that identifies the person or object that the code is for.
-    pub subject_digest: String,
-    pub digest: String,
-    /// Digest of the second code, if one was sent.
-    pub again_digest: Option<String>,
-    /// Number of attempts to enter the code.
-    pub attempts: i64,
-    /// When the last code was sent.
-    pub sent_at: Timestamp,
-    pub expires_at: Timestamp,
-    pub used_at: Option<Timestamp>,
-    /// The key of the phone's counter of entered codes. `None` if nothing was sent.
-    pub entered_key: Option<String>,
+table! {
+    /// A request for a one-time code. All digests are computed with a secret key.
+    pub struct OneTimeCode in codes (id) {
+        /// Digest of the secret that identifies this request. The secret is returned to the client
+        /// that asked for the code.
+        pub id: String,
+        pub community_id: CommunityId,
+        /// The action that the code authorises.
+        pub purpose: Purpose,
+        /// Digest that identifies the person or object that the code is for.
+        pub subject_digest: String,
+        pub digest: String,
+        /// Digest of the second code, if one was sent.
+        pub again_digest: Option<String>,
+        /// Number of attempts to enter the code.
+        pub attempts: i64,
+        /// When the last code was sent.
+        pub sent_at: Timestamp,
+        pub expires_at: Timestamp,
+        pub used_at: Option<Timestamp>,
+        /// The key of the phone's counter of entered codes. `None` if nothing was sent.
+        pub entered_key: Option<String>,
+    }
+}
+
+diesel::table! {
+    code_limits (key) {
+        key -> Text,
+        began_at -> BigInt,
+        sent -> BigInt,
+        last_at -> BigInt,
+        turns -> Nullable<Text>,
+    }
 }
 
 pub fn add(conn: &mut Connection, code: &OneTimeCode) -> Result<()> {
-    diesel::insert_into(codes::table).values(code).execute(conn)?;
-    Ok(())
+    diesel::insert_into(codes::table).values(code).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<OneTimeCode>> {
-    Ok(codes::table.find(id).select(OneTimeCode::as_select()).first(conn).optional()?)
+    codes::table.find(id).first_optional(conn)
 }
 
 /// Returns the ids of the unused, unexpired codes for the given `subject_digest`, newest first.
@@ -69,11 +78,10 @@ pub fn valid_ids(
 ) -> Result<Vec<String>> {
     let rows =
         codes::table.filter(dsl::subject_digest.eq(subject_digest)).filter(dsl::used_at.is_null());
-    Ok(rows
-        .filter(dsl::expires_at.gt(now))
+    rows.filter(dsl::expires_at.gt(now))
         .order((dsl::sent_at.desc(), dsl::id))
         .select(dsl::id)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Adds a second code, if there is none yet and the first code was sent before `cutoff`. Returns
@@ -89,7 +97,7 @@ pub fn add_second_code(
         dsl::codes.find(id).filter(dsl::again_digest.is_null()).filter(dsl::sent_at.le(cutoff));
     let row = row.filter(dsl::used_at.is_null()).filter(dsl::expires_at.gt(now));
     let change = (dsl::again_digest.eq(digest), dsl::sent_at.eq(now));
-    Ok(diesel::update(row).set(change).returning(dsl::expires_at).get_result(conn).optional()?)
+    diesel::update(row).set(change).returning(dsl::expires_at).get_optional(conn)
 }
 
 /// Increments the attempt counter before the entered code is checked. Returns `None` if no attempts
@@ -105,7 +113,7 @@ pub fn increment_attempts(
     let update = diesel::update(row)
         .set(dsl::attempts.eq(plus_one(dsl::attempts)))
         .returning(codes::all_columns);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Marks a code as used. If calls run concurrently, only one returns true.
@@ -115,8 +123,7 @@ pub fn mark_used(conn: &mut Connection, id: &str, now: Timestamp) -> Result<bool
 }
 
 pub fn delete_expired(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
-    diesel::delete(dsl::codes.filter(dsl::expires_at.lt(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(dsl::codes.filter(dsl::expires_at.lt(cutoff))).run(conn)
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -159,11 +166,9 @@ pub fn consume_rate_limit(
         return Ok(None);
     }
 
-    let counter = limits::code_limits
-        .find(key)
-        .select((limits::began_at, limits::sent, limits::last_at))
-        .first(conn);
-    let counter: Option<(Timestamp, i64, Timestamp)> = counter.optional()?;
+    let counter =
+        limits::code_limits.find(key).select((limits::began_at, limits::sent, limits::last_at));
+    let counter: Option<(Timestamp, i64, Timestamp)> = counter.first_optional(conn)?;
     let Some((began_at, sent, last)) = counter else {
         let first = (
             limits::key.eq(key),
@@ -171,7 +176,7 @@ pub fn consume_rate_limit(
             limits::sent.eq(1),
             limits::last_at.eq(now),
         );
-        diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
+        diesel::insert_into(limits::code_limits).values(first).run(conn)?;
         return Ok(None);
     };
 
@@ -193,7 +198,7 @@ pub fn find_rate_limit_end(
 ) -> Result<Option<Timestamp>> {
     let row =
         limits::code_limits.find(key).filter(limits::sent.ge(limit.max)).select(limits::began_at);
-    let began_at: Option<Timestamp> = row.first(conn).optional()?;
+    let began_at: Option<Timestamp> = row.first_optional(conn)?;
     Ok(began_at.map(|began_at| began_at + limit.period).filter(|end| *end > now))
 }
 
@@ -212,7 +217,7 @@ pub struct PhoneCodeCounter {
 /// The counter of the phone with this keyed digest.
 pub fn find_phone_counter(conn: &mut Connection, key: &str) -> Result<Option<PhoneCodeCounter>> {
     let row = limits::code_limits.find(key).select((limits::sent, limits::last_at, limits::turns));
-    Ok(row.first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Reserves a phone's next send time. Fails if the row changed since `previous` was read; the
@@ -229,7 +234,7 @@ pub fn reserve_slot(
     let Some(previous) = previous else {
         let (began_at, last_at, slots) = times;
         let first = (limits::key.eq(key), limits::sent.eq(1), began_at, last_at, slots);
-        diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
+        diesel::insert_into(limits::code_limits).values(first).run(conn)?;
         return Ok(());
     };
 
@@ -245,16 +250,14 @@ pub fn reserve_slot(
 
 /// Deletes the counters whose period began before `cutoff`.
 pub fn delete_old_counters(conn: &mut Connection, cutoff: Timestamp) -> Result<()> {
-    diesel::delete(limits::code_limits.filter(limits::began_at.lt(cutoff))).execute(conn)?;
-    Ok(())
+    diesel::delete(limits::code_limits.filter(limits::began_at.lt(cutoff))).run(conn)
 }
 
 /// Restarts the periods that began before the clock was put back, which would otherwise last until
 /// the wrong date. A refused request cannot do this, because its transaction is rolled back.
 pub fn restart_future_periods(conn: &mut Connection, now: Timestamp) -> Result<()> {
     let rows = limits::code_limits.filter(limits::began_at.gt(latest_credible(now)));
-    diesel::update(rows).set(limits::began_at.eq(now)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(limits::began_at.eq(now)).run(conn)
 }
 
 #[cfg(test)]

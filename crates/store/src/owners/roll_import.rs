@@ -1,42 +1,41 @@
 //! Roll imports, and the saved column mapping of each community.
 
 use crate::base::prelude::*;
-use crate::base::schema::{roll_imports, roll_mappings};
 use crate::ids::{AccountId, CommunityId, ImportId, RollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The state of an import.
     pub enum ImportStatus { Open, Taken, Discarded }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = roll_imports, treat_none_as_default_value = false)]
-pub struct Import {
-    /// UUIDv7.
-    pub id: ImportId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub community_id: CommunityId,
-    pub state: ImportStatus,
-    /// SHA-256 of the file, hexadecimal.
-    pub file_digest: String,
-    /// The column mapping as JSON.
-    pub mapping: String,
-    /// The cells of the uploaded file, encrypted. `None` once the import has ended.
-    pub cells: Option<String>,
-    /// The encrypted decisions; `None` once the import has ended.
-    pub decisions: Option<String>,
-    /// The roll version that the import created.
-    pub roll_id: Option<RollId>,
-    /// The account that started it.
-    pub begun_by: AccountId,
-    /// When it was started.
-    pub begun_at: Timestamp,
-    /// When it was completed or discarded.
-    pub ended_at: Option<Timestamp>,
-    /// The roll version that was the newest when the import was started.
-    pub base_id: Option<RollId>,
+table! {
+    pub struct Import in roll_imports (id) {
+        /// UUIDv7.
+        pub id: ImportId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub community_id: CommunityId,
+        pub state: ImportStatus,
+        /// SHA-256 of the file, hexadecimal.
+        pub file_digest: String,
+        /// The column mapping as JSON.
+        pub mapping: String,
+        /// The cells of the uploaded file, encrypted. `None` once the import has ended.
+        pub cells: Option<String>,
+        /// The encrypted decisions; `None` once the import has ended.
+        pub decisions: Option<String>,
+        /// The roll version that the import created.
+        pub roll_id: Option<RollId>,
+        /// The account that started it.
+        pub begun_by: AccountId,
+        /// When it was started.
+        pub begun_at: Timestamp,
+        /// When it was completed or discarded.
+        pub ended_at: Option<Timestamp>,
+        /// The roll version that was the newest when the import was started.
+        pub base_id: Option<RollId>,
+    }
 }
 
 /// An import without its cells, which are large.
@@ -51,9 +50,15 @@ pub struct ImportSummary {
     pub ended_at: Option<Timestamp>,
 }
 
+diesel::table! {
+    roll_mappings (community_id) {
+        community_id -> Text,
+        mapping -> Text,
+    }
+}
+
 pub fn add(conn: &mut Connection, import: &Import) -> Result<()> {
-    diesel::insert_into(roll_imports::table).values(import).execute(conn)?;
-    Ok(())
+    diesel::insert_into(roll_imports::table).values(import).run(conn)
 }
 
 pub fn by_id(
@@ -62,12 +67,12 @@ pub fn by_id(
     id: &ImportId,
 ) -> Result<Option<Import>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
-    Ok(rows.select(Import::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// The newest version of the roll when the import was started.
 pub fn base_version_id(conn: &mut Connection, id: &ImportId) -> Result<Option<RollId>> {
-    Ok(roll_imports::table.find(id).select(roll_imports::base_id).first(conn)?)
+    roll_imports::table.find(id).select(roll_imports::base_id).first(conn)
 }
 
 pub fn state_and_version(
@@ -76,7 +81,7 @@ pub fn state_and_version(
     id: &ImportId,
 ) -> Result<Option<(ImportStatus, i64)>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
-    Ok(rows.select((roll_imports::state, roll_imports::version)).first(conn).optional()?)
+    rows.select((roll_imports::state, roll_imports::version)).first_optional(conn)
 }
 
 /// Returns a page of imports with an id greater than `after`, oldest first.
@@ -89,14 +94,14 @@ pub fn page(
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::id.gt(after));
-    Ok(rows.order(roll_imports::id).limit(limit).select(ImportSummary::as_select()).load(conn)?)
+    rows.order(roll_imports::id).limit(limit).select(ImportSummary::as_select()).load(conn)
 }
 
 pub fn open_ids(conn: &mut Connection, community: &CommunityId) -> Result<Vec<ImportId>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.order(roll_imports::id).select(roll_imports::id).load(conn)?)
+    rows.order(roll_imports::id).select(roll_imports::id).load(conn)
 }
 
 /// Returns the ids of the open imports that were started before `cutoff`.
@@ -108,11 +113,10 @@ pub fn stale_ids(
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows
-        .filter(roll_imports::begun_at.lt(cutoff))
+    rows.filter(roll_imports::begun_at.lt(cutoff))
         .order(roll_imports::id)
         .select(roll_imports::id)
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Discards an open import without checking its row version.
@@ -125,8 +129,7 @@ pub fn discard(conn: &mut Connection, id: &ImportId, at: Timestamp) -> Result<()
         roll_imports::ended_at.eq(at),
         roll_imports::version.eq(plus_one(roll_imports::version)),
     );
-    diesel::update(row).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(change).run(conn)
 }
 
 /// Sets the column mapping, unless the import was changed since `version`. Returns whether it was
@@ -181,12 +184,9 @@ pub fn finish(
         .find(id)
         .filter(roll_imports::version.eq(version))
         .filter(roll_imports::state.eq(ImportStatus::Open));
+    let state = if roll.is_some() { ImportStatus::Taken } else { ImportStatus::Discarded };
     let change = (
-        roll_imports::state.eq(if roll.is_some() {
-            ImportStatus::Taken
-        } else {
-            ImportStatus::Discarded
-        }),
+        roll_imports::state.eq(state),
         roll_imports::cells.eq(None::<String>),
         roll_imports::decisions.eq(None::<String>),
         roll_imports::roll_id.eq(roll),
@@ -197,11 +197,7 @@ pub fn finish(
 }
 
 pub fn saved_mapping(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
-    Ok(roll_mappings::table
-        .find(community)
-        .select(roll_mappings::mapping)
-        .first(conn)
-        .optional()?)
+    roll_mappings::table.find(community).select(roll_mappings::mapping).first_optional(conn)
 }
 
 /// Saves the column mapping, so that the next import can reuse it.
@@ -210,7 +206,7 @@ pub fn save_mapping(conn: &mut Connection, community: &CommunityId, mapping: &st
         .set(roll_mappings::mapping.eq(mapping));
     if update.execute(conn)? == 0 {
         let row = (roll_mappings::community_id.eq(community), roll_mappings::mapping.eq(mapping));
-        diesel::insert_into(roll_mappings::table).values(row).execute(conn)?;
+        diesel::insert_into(roll_mappings::table).values(row).run(conn)?;
     }
     Ok(())
 }
@@ -223,5 +219,5 @@ pub fn list_open_imports(
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.select((roll_imports::id, roll_imports::begun_at)).load(conn)?)
+    rows.select((roll_imports::id, roll_imports::begun_at)).load(conn)
 }

@@ -3,11 +3,11 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
+use self::sms_counts::dsl;
 use crate::base::budget_limit::SERVICE_SCOPE;
 use crate::base::prelude::*;
-use crate::base::schema::sms_counts::{self, dsl};
 use crate::ids::CommunityId;
-use crate::{Connection, Result, column_enum, column_plus};
+use crate::{Connection, Result, column_enum, column_plus, table};
 
 column_enum! {
     /// An allocation within the SMS budget. A message can use only its own allocation.
@@ -34,15 +34,15 @@ column_enum! {
 /// The shares whose counts are never shown for one community.
 pub const PETITION_SHARES: [Share; 2] = [Share::Petitions, Share::TypedCodes];
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_counts)]
-pub struct SmsCount {
-    /// Days since 1970, in China.
-    pub day: i64,
-    /// A community's id, or [`SERVICE_SCOPE`].
-    pub scope: String,
-    pub share: Share,
-    pub sent: i64,
+table! {
+    pub struct SmsCount in sms_counts (day, scope, share) {
+        /// Days since 1970, in China.
+        pub day: i64,
+        /// A community's id, or [`SERVICE_SCOPE`].
+        pub scope: String,
+        pub share: Share,
+        pub sent: i64,
+    }
 }
 
 /// Adds to a counter and locks it. Returns whether it was created, or `StoreError::Duplicate` if
@@ -65,13 +65,13 @@ pub fn add(conn: &mut Connection, day: i64, scope: &str, share: Share, sent: i64
 /// The counts of one day for a community or for the service.
 pub fn list_for(conn: &mut Connection, day: i64, scope: &str) -> Result<Vec<SmsCount>> {
     let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::scope.eq(scope));
-    Ok(rows.select(SmsCount::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The counts of one day that have reached `min_sent`.
 pub fn list_large(conn: &mut Connection, day: i64, min_sent: i64) -> Result<Vec<SmsCount>> {
     let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::sent.ge(min_sent));
-    Ok(rows.select(SmsCount::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Counts all messages sent from day `first` to day `last`, inclusive.
@@ -80,7 +80,7 @@ pub fn sum_service(conn: &mut Connection, first: i64, last: i64) -> Result<i64> 
         .filter(dsl::scope.eq(SERVICE_SCOPE))
         .filter(dsl::day.ge(first))
         .filter(dsl::day.le(last));
-    Ok(rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)?)
+    rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)
 }
 
 /// Counts each community's messages from day `first` to day `last`, excluding petition messages.
@@ -95,12 +95,11 @@ pub fn sum_by_community(
         .filter(dsl::day.ge(first))
         .filter(dsl::day.le(last));
     let rows = rows.filter(dsl::share.ne_all(PETITION_SHARES)).group_by(dsl::scope);
-    Ok(rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)?)
+    rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)
 }
 
 /// Deletes the per-community counts of petition messages before the given day.
 pub fn delete_petition_counts(conn: &mut Connection, before: i64) -> Result<()> {
     let rows = sms_counts::table.filter(dsl::day.lt(before)).filter(dsl::scope.ne(SERVICE_SCOPE));
-    diesel::delete(rows.filter(dsl::share.eq_any(PETITION_SHARES))).execute(conn)?;
-    Ok(())
+    diesel::delete(rows.filter(dsl::share.eq_any(PETITION_SHARES))).run(conn)
 }

@@ -1,9 +1,8 @@
 //! Holds that pause sending while the SMS provider rejects messages.
 
 use crate::base::prelude::*;
-use crate::base::schema::sms_holds;
 use crate::owners::message::Topic;
-use crate::{Connection, Result, TextEnum as _, Timestamp, column_enum};
+use crate::{Connection, Result, TextEnum as _, Timestamp, column_enum, table};
 
 column_enum! {
     /// The problem that the operator must fix.
@@ -22,21 +21,22 @@ column_enum! {
     }
 }
 
-/// A hold on all messages, or on those of one template.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_holds, treat_none_as_default_value = false)]
-pub struct Hold {
-    /// The template's name; empty if all messages are held.
-    pub template: String,
-    /// The topic that uses the template. It is stored as text, because a newer instance may have
-    /// more topics.
-    pub topic: Option<String>,
-    pub reason: HoldReason,
-    /// The provider's error code; empty if the provider was not asked.
-    pub code: String,
-    pub since: Timestamp,
-    /// When the next message is tried.
-    pub retry_at: Timestamp,
+table! {
+    /// A hold on all messages, or on those of one template.
+    #[derive(Debug)]
+    pub struct Hold in sms_holds (template) {
+        /// The template's name; empty if all messages are held.
+        pub template: String,
+        /// The topic that uses the template. It is stored as text, because a newer instance may
+        /// have more topics.
+        pub topic: Option<String>,
+        pub reason: HoldReason,
+        /// The provider's error code; empty if the provider was not asked.
+        pub code: String,
+        pub since: Timestamp,
+        /// When the next message is tried.
+        pub retry_at: Timestamp,
+    }
 }
 
 impl Hold {
@@ -52,7 +52,7 @@ impl Hold {
 /// Returns the holds whose next try is after `cutoff`, the hold on all messages first.
 pub fn list(conn: &mut Connection, cutoff: Timestamp) -> Result<Vec<Hold>> {
     let rows = sms_holds::table.filter(sms_holds::retry_at.gt(cutoff)).order(sms_holds::template);
-    Ok(rows.select(Hold::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Inserts or updates a hold. An existing hold keeps its start time.
@@ -63,18 +63,17 @@ pub fn save(conn: &mut Connection, hold: &Hold) -> Result<()> {
         sms_holds::retry_at.eq(hold.retry_at),
     );
     if diesel::update(sms_holds::table.find(&hold.template)).set(change).execute(conn)? == 0 {
-        diesel::insert_into(sms_holds::table).values(hold).execute(conn)?;
+        diesel::insert_into(sms_holds::table).values(hold).run(conn)?;
     }
     Ok(())
 }
 
 /// Deletes the hold on all messages and the hold on this template. Returns how many there were.
 pub fn delete(conn: &mut Connection, template: &str) -> Result<usize> {
-    Ok(diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template])))
-        .execute(conn)?)
+    diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template])))
+        .execute(conn)
 }
 
 pub fn delete_all(conn: &mut Connection) -> Result<()> {
-    diesel::delete(sms_holds::table).execute(conn)?;
-    Ok(())
+    diesel::delete(sms_holds::table).run(conn)
 }

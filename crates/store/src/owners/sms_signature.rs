@@ -2,34 +2,30 @@
 //! at most one row.
 
 use crate::base::prelude::*;
-use crate::base::schema::sms_signatures;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = sms_signatures, treat_none_as_default_value = false)]
-pub struct SignatureState {
-    pub signature: String,
-    /// A JSON list of the carriers that have not registered the signature.
-    pub faults: String,
-    /// When to query the provider again.
-    pub due_at: Timestamp,
+table! {
+    pub struct SignatureState in sms_signatures (signature) {
+        pub signature: String,
+        /// A JSON list of the carriers that have not registered the signature.
+        pub faults: String,
+        /// When to query the provider again.
+        pub due_at: Timestamp,
+    }
 }
 
 pub fn find(conn: &mut Connection) -> Result<Option<SignatureState>> {
-    Ok(sms_signatures::table.select(SignatureState::as_select()).first(conn).optional()?)
+    sms_signatures::table.first_optional(conn)
 }
 
 pub fn add(conn: &mut Connection, state: &SignatureState) -> Result<()> {
-    diesel::insert_into(sms_signatures::table).values(state).execute(conn)?;
-    Ok(())
+    diesel::insert_into(sms_signatures::table).values(state).run(conn)
 }
 
 pub fn delete(conn: &mut Connection) -> Result<()> {
-    diesel::delete(sms_signatures::table).execute(conn)?;
-    Ok(())
+    diesel::delete(sms_signatures::table).run(conn)
 }
 
 pub fn make_due(conn: &mut Connection) -> Result<()> {
-    diesel::update(sms_signatures::table).set(sms_signatures::due_at.eq(0)).execute(conn)?;
-    Ok(())
+    diesel::update(sms_signatures::table).set(sms_signatures::due_at.eq(0)).run(conn)
 }

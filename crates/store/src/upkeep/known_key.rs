@@ -2,29 +2,26 @@
 
 use diesel::sql_types::Text;
 
+use crate::base::catalog::{TextRow, load_texts};
 use crate::base::prelude::*;
-use crate::base::schema::{known_keys, roll_contacts, rolls};
+use crate::owners::roll::rolls;
+use crate::owners::roll_contact::roll_contacts;
 use crate::upkeep::sealed::Column;
-use crate::{Connection, Result};
+use crate::{Connection, Result, table};
 
 /// The id prefix of the key that is used to look up owners.
 pub const LOOKUP_PREFIX: &str = "lookup.";
 
-/// A key of the secrets file that this database needs.
-#[derive(Queryable, Selectable, Insertable, Debug, Clone)]
-#[diesel(table_name = known_keys, treat_none_as_default_value = false)]
-pub struct KnownKey {
-    /// The section of the secrets file, a dot, and the key's name.
-    pub id: String,
-    /// A digest of the key. It is `None` until a key with this name has been shown to decrypt the
-    /// stored data.
-    pub fingerprint: Option<String>,
-}
-
-#[derive(QueryableByName)]
-struct TextRow {
-    #[diesel(sql_type = Text)]
-    value: String,
+table! {
+    /// A key of the secrets file that this database needs.
+    #[derive(Debug, Clone)]
+    pub struct KnownKey in known_keys (id) {
+        /// The section of the secrets file, a dot, and the key's name.
+        pub id: String,
+        /// A digest of the key. It is `None` until a key with this name has been shown to decrypt
+        /// the stored data.
+        pub fingerprint: Option<String>,
+    }
 }
 
 #[derive(QueryableByName)]
@@ -36,26 +33,20 @@ struct IdRange {
 }
 
 pub fn list(conn: &mut Connection) -> Result<Vec<KnownKey>> {
-    Ok(known_keys::table.order(known_keys::id).select(KnownKey::as_select()).load(conn)?)
+    known_keys::table.order(known_keys::id).load(conn)
 }
 
 pub fn replace_all(conn: &mut Connection, keys: &[KnownKey]) -> Result<()> {
-    diesel::delete(known_keys::table).execute(conn)?;
+    diesel::delete(known_keys::table).run(conn)?;
     for key in keys {
-        diesel::insert_into(known_keys::table).values(key).execute(conn)?;
+        diesel::insert_into(known_keys::table).values(key).run(conn)?;
     }
     Ok(())
 }
 
-/// Returns the table name and the quoted column name. Both are constants, so they are safe in SQL.
-fn split_name(column: Column) -> (&'static str, String) {
-    let (table, name) = column.name.split_once('.').unwrap_or_default();
-    (table, format!("\"{name}\""))
-}
-
 /// Returns the ids of the first and last rows encrypted with each key. Scans the whole column.
 pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
-    let (table, name) = split_name(column);
+    let (table, name) = column.split_name();
     // A key's name has at most 32 characters, and a dot follows it.
     let key = match conn {
         Connection::Postgres(_) => format!("split_part(substr({name}, 1, 33), '.', 1)"),
@@ -71,35 +62,30 @@ pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<Str
 
 /// Returns the ids of the first and last rows in which the column is not null.
 pub fn list_ends(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
-    let (table, name) = split_name(column);
+    let (table, name) = column.split_name();
     let mut ids = Vec::new();
     for order in ["ASC", "DESC"] {
         let sql = format!(
-            "SELECT id AS value FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1"
+            "SELECT id AS text FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1"
         );
-        let rows: Vec<TextRow> = diesel::sql_query(sql).load(conn)?;
-        ids.extend(rows.into_iter().map(|row| row.value));
+        ids.extend(load_texts(conn, &sql)?);
     }
     Ok(ids)
 }
 
 pub fn find_sealed(conn: &mut Connection, column: Column, id: &str) -> Result<Option<String>> {
-    let (table, name) = split_name(column);
-    let sql = format!("SELECT {name} AS value FROM {table} WHERE id = $1 AND {name} IS NOT NULL");
+    let (table, name) = column.split_name();
+    let sql = format!("SELECT {name} AS text FROM {table} WHERE id = $1 AND {name} IS NOT NULL");
     let mut rows: Vec<TextRow> = diesel::sql_query(sql).bind::<Text, _>(id).load(conn)?;
-    Ok(rows.pop().map(|row| row.value))
+    Ok(rows.pop().map(|row| row.text))
 }
 
 /// Whether any community has a roll, whose owners are found by keyed digests.
 pub fn has_roll(conn: &mut Connection) -> Result<bool> {
-    Ok(rolls::table.select(rolls::id).first::<String>(conn).optional()?.is_some())
+    Ok(rolls::table.select(rolls::id).first_optional::<String>(conn)?.is_some())
 }
 
 /// Returns a sample owner lookup digest, which starts with the name of its key.
 pub fn find_holder_digest(conn: &mut Connection) -> Result<Option<String>> {
-    Ok(roll_contacts::table
-        .order(roll_contacts::id)
-        .select(roll_contacts::holder)
-        .first(conn)
-        .optional()?)
+    roll_contacts::table.order(roll_contacts::id).select(roll_contacts::holder).first_optional(conn)
 }

@@ -2,10 +2,11 @@
 
 use diesel::connection::SimpleConnection as _;
 
+use crate::accounts::account::accounts;
+use crate::accounts::community::communities;
 use crate::base::catalog::has_table;
 use crate::base::prelude::*;
-use crate::base::schema::{accounts, communities, moves};
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// The state of this database in a move.
@@ -19,11 +20,12 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable, Debug, Clone)]
-#[diesel(table_name = moves)]
-pub struct Move {
-    pub id: String,
-    pub state: MoveState,
+table! {
+    #[derive(Debug, Clone)]
+    pub struct Move in moves (id) {
+        pub id: String,
+        pub state: MoveState,
+    }
 }
 
 /// A marker table that is created in the target first, because its migrations take long enough to
@@ -60,23 +62,22 @@ pub fn find(conn: &mut Connection) -> Result<Option<Move>> {
     if !has_table(conn, "moves")? {
         return Ok(None);
     }
-    Ok(moves::table.select(Move::as_select()).first(conn).optional()?)
+    moves::table.first_optional(conn)
 }
 
 pub fn save(conn: &mut Connection, id: &str, state: MoveState) -> Result<()> {
-    diesel::delete(moves::table).execute(conn)?;
+    diesel::delete(moves::table).run(conn)?;
     diesel::insert_into(moves::table).values(Move { id: id.to_owned(), state }).execute(conn)?;
     Ok(())
 }
 
 /// Removes the `MovedOut` state, so that the service can start on this database again.
 pub(crate) fn clear_moved_out_state(conn: &mut Connection) -> Result<()> {
-    diesel::delete(moves::table.filter(moves::state.eq(MoveState::MovedOut))).execute(conn)?;
-    Ok(())
+    diesel::delete(moves::table.filter(moves::state.eq(MoveState::MovedOut))).run(conn)
 }
 
 /// Whether the database has any account or community.
 pub fn has_accounts_or_communities(conn: &mut Connection) -> Result<bool> {
-    Ok(accounts::table.select(accounts::id).first::<String>(conn).optional()?.is_some()
-        || communities::table.select(communities::id).first::<String>(conn).optional()?.is_some())
+    Ok(accounts::table.select(accounts::id).first_optional::<String>(conn)?.is_some()
+        || communities::table.select(communities::id).first_optional::<String>(conn)?.is_some())
 }

@@ -4,29 +4,32 @@ use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
-use crate::accounts::invitation::Grant;
-use crate::accounts::membership::Role;
+use crate::accounts::community::communities;
+use crate::accounts::invitation::{Grant, invitations};
+use crate::accounts::membership::{Role, memberships};
 use crate::base::prelude::*;
-use crate::base::schema::{
-    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions,
-    poll_agendas, poll_voters, polls, rolls, terms, trustee_boards, turnouts, voter_lists,
-};
-use crate::governance::duty_tick::DutyHolder;
-use crate::governance::issue::IssueState;
-use crate::governance::petition::PetitionRow;
-use crate::governance::term::TermRow;
+use crate::governance::duty_tick::{DutyHolder, duty_ticks};
+use crate::governance::issue::{IssueState, issues};
+use crate::governance::petition::{PetitionRow, petitions};
+use crate::governance::term::{TermRow, terms};
 use crate::ids::{AccountId, CommunityId, PollId};
-use crate::owners::roll::Version;
-use crate::voting::log::TurnoutRow;
-use crate::voting::poll::Poll;
-use crate::voting::poll_agenda::PollAgenda;
+use crate::owners::roll::{Version, rolls};
+use crate::upkeep::erasure::erasures;
+use crate::voting::log::{TurnoutRow, turnouts};
+use crate::voting::objection::objections;
+use crate::voting::opening::openings;
+use crate::voting::poll::{Poll, polls};
+use crate::voting::poll_agenda::{PollAgenda, poll_agendas};
+use crate::voting::trustee::trustee_boards;
+use crate::voting::voter::{poll_voters, voter_lists};
 use crate::{Connection, Result, StoredDate, Timestamp};
 
 const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
 const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
 
 /// A duty that its holder has marked as done.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = duty_ticks)]
 pub struct TickRow {
     pub community_id: CommunityId,
     pub party: DutyHolder,
@@ -60,14 +63,14 @@ pub fn newest_rolls(conn: &mut Connection, communities: &[&CommunityId]) -> Resu
     let rows = rolls::table
         .filter(rolls::community_id.eq_any(communities))
         .filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
-    Ok(rows.select(Version::as_select()).load(conn)?)
+    rows.select(Version::as_select()).load(conn)
 }
 
 pub fn newest_terms(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<TermRow>> {
     let rows = terms::table
         .filter(terms::community_id.eq_any(communities))
         .filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
-    Ok(rows.select(TermRow::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The polls of several communities that are not filed, cancelled or erased, unordered.
@@ -80,7 +83,7 @@ pub fn active_polls(conn: &mut Connection, communities: &[&CommunityId]) -> Resu
         .filter(polls::community_id.eq_any(communities))
         .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]))
         .filter(polls::id.ne_all(erasure_query));
-    Ok(rows.select(Poll::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Returns the community and account of each chair, most recently appointed first.
@@ -92,7 +95,7 @@ pub fn list_chairs(
         .filter(memberships::community_id.eq_any(communities))
         .filter(memberships::role.eq(Role::Chair));
     let rows = rows.order((memberships::granted_at.desc(), memberships::account_id));
-    Ok(rows.select((memberships::community_id, memberships::account_id)).load(conn)?)
+    rows.select((memberships::community_id, memberships::account_id)).load(conn)
 }
 
 /// The ids of the given communities that have a valid invitation for this role.
@@ -107,7 +110,7 @@ pub fn list_communities_inviting(
         .filter(invitations::role.eq(Grant::Role(role)))
         .filter(invitations::ended.is_null())
         .filter(invitations::expires_at.gt(now));
-    Ok(rows.select(invitations::community_id).load(conn)?)
+    rows.select(invitations::community_id).load(conn)
 }
 
 pub fn handed_in_petitions(
@@ -117,7 +120,7 @@ pub fn handed_in_petitions(
     let rows = petitions::table
         .filter(petitions::community_id.eq_any(communities))
         .filter(petitions::handed_in_at.is_not_null());
-    Ok(rows.select(PetitionRow::as_select()).load(conn)?)
+    rows.select(PetitionRow::as_select()).load(conn)
 }
 
 pub fn list_duty_ticks(
@@ -125,14 +128,7 @@ pub fn list_duty_ticks(
     communities: &[&CommunityId],
 ) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
-    Ok(rows
-        .select((
-            duty_ticks::community_id,
-            duty_ticks::party,
-            duty_ticks::duty,
-            duty_ticks::subject,
-        ))
-        .load(conn)?)
+    rows.select(TickRow::as_select()).load(conn)
 }
 
 /// Counts each community's new and open issues. Covers the same states as
@@ -149,16 +145,11 @@ pub fn count_issues(
     let rows = rows
         .group_by((issues::community_id, issues::state))
         .order((issues::community_id, issues::state));
-    Ok(rows
-        .select((issues::community_id, issues::state, count_star(), min(issues::due)))
-        .load(conn)?)
+    rows.select((issues::community_id, issues::state, count_star(), min(issues::due))).load(conn)
 }
 
 pub fn list_agendas(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<PollAgenda>> {
-    Ok(poll_agendas::table
-        .filter(poll_agendas::poll_id.eq_any(polls))
-        .select(PollAgenda::as_select())
-        .load(conn)?)
+    poll_agendas::table.filter(poll_agendas::poll_id.eq_any(polls)).load(conn)
 }
 
 pub fn load_preparations(conn: &mut Connection, polls: &[&PollId]) -> Result<Preparations> {
@@ -190,7 +181,7 @@ pub fn count_unanswered_objections(
     let rows = objections::table
         .filter(objections::poll_id.eq_any(polls))
         .filter(objections::answered_at.is_null());
-    Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
+    rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)
 }
 
 pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<TurnoutRow>> {
@@ -198,21 +189,19 @@ pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Tur
         .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
         .filter(turnouts::poll_id.eq_any(polls))
         .filter(voter_lists::poll_id.eq_any(polls));
-    Ok(rows
-        .select((
-            turnouts::poll_id,
-            turnouts::people,
-            turnouts::area,
-            turnouts::has_reached_quorum,
-            voter_lists::people.nullable(),
-            voter_lists::area.nullable(),
-        ))
-        .load(conn)?)
+    rows.select((
+        turnouts::poll_id,
+        turnouts::people,
+        turnouts::area,
+        turnouts::has_reached_quorum,
+        voter_lists::people.nullable(),
+        voter_lists::area.nullable(),
+    ))
+    .load(conn)
 }
 
 /// How many communities there are, without rehearsals. Both counts need only an index.
 pub fn count_communities(conn: &mut Connection) -> Result<i64> {
-    use crate::base::schema::communities;
     let all: i64 = communities::table.count().get_result(conn)?;
     let rehearsals: i64 = communities::table
         .filter(communities::rehearsal_of.is_not_null())

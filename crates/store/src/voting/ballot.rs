@@ -4,33 +4,32 @@ use yepiao_election::channels::line::Channel;
 use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
-use crate::base::schema::ballots;
 use crate::ids::PollId;
-use crate::{Connection, Result, insert_many};
+use crate::{Connection, Result, insert_many, table};
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = ballots, treat_none_as_default_value = false)]
-pub struct Ballot {
-    pub poll_id: PollId,
-    /// Index of the ballot's leaf in the log.
-    pub idx: i64,
-    /// The voter's public credential.
-    pub credential: String,
-    /// SHA-256 of the serialized ballot, hexadecimal.
-    pub digest: String,
-    /// The serialized ballot.
-    pub ballot: String,
-    pub channel: Channel,
-    /// How the voter's identity was verified.
-    pub level: Identification,
-    /// Digest of the slip's serial, hexadecimal.
-    pub serial_digest: String,
-    /// JSON with the witnesses' names and their approvals.
-    pub attested_by: String,
-    /// Index of the leaf that voided the ballot.
-    pub void_idx: Option<i64>,
-    /// Whether the voter was notified of this ballot.
-    pub told: bool,
+table! {
+    pub struct Ballot in ballots (poll_id, idx) {
+        pub poll_id: PollId,
+        /// Index of the ballot's leaf in the log.
+        pub idx: i64,
+        /// The voter's public credential.
+        pub credential: String,
+        /// SHA-256 of the serialized ballot, hexadecimal.
+        pub digest: String,
+        /// The serialized ballot.
+        pub ballot: String,
+        pub channel: Channel,
+        /// How the voter's identity was verified.
+        pub level: Identification,
+        /// Digest of the slip's serial, hexadecimal.
+        pub serial_digest: String,
+        /// JSON with the witnesses' names and their approvals.
+        pub attested_by: String,
+        /// Index of the leaf that voided the ballot.
+        pub void_idx: Option<i64>,
+        /// Whether the voter was notified of this ballot.
+        pub told: bool,
+    }
 }
 
 pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {
@@ -41,7 +40,7 @@ pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {
 /// Leaf index of the ballot with this digest.
 pub fn index_by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<i64>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq(digest));
-    Ok(rows.select(ballots::idx).first(conn).optional()?)
+    rows.select(ballots::idx).first_optional(conn)
 }
 
 /// The digests that begin with these hexadecimal digits.
@@ -58,7 +57,7 @@ pub fn digests_with_prefix(
     let rows = ballots::table
         .filter(ballots::poll_id.eq(poll))
         .filter(ballots::digest.between(first, last));
-    Ok(rows.order(ballots::digest).select(ballots::digest).load(conn)?)
+    rows.order(ballots::digest).select(ballots::digest).load(conn)
 }
 
 /// Returns the digest of the last ballot cast with a credential, even if that ballot is not
@@ -70,7 +69,7 @@ pub fn last_digest(
 ) -> Result<Option<String>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
-    Ok(rows.order(ballots::idx.desc()).select(ballots::digest).first(conn).optional()?)
+    rows.order(ballots::idx.desc()).select(ballots::digest).first_optional(conn)
 }
 
 /// Finds ballots by their digests. Returns the digests found, with their leaf indexes.
@@ -84,7 +83,7 @@ pub fn indexes_by_digests(
     }
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq_any(digests));
-    Ok(rows.select((ballots::digest, ballots::idx)).load(conn)?)
+    rows.select((ballots::digest, ballots::idx)).load(conn)
 }
 
 /// Returns the credential of the ballot at leaf `idx` and, if the ballot is void, the index of the
@@ -94,18 +93,14 @@ pub fn credential_and_void_idx(
     poll: &PollId,
     idx: i64,
 ) -> Result<Option<(String, Option<i64>)>> {
-    Ok(ballots::table
+    ballots::table
         .find((poll, idx))
         .select((ballots::credential, ballots::void_idx))
-        .first(conn)
-        .optional()?)
+        .first_optional(conn)
 }
 
 pub fn void(conn: &mut Connection, poll: &PollId, idx: i64, void_idx: i64) -> Result<()> {
-    diesel::update(ballots::table.find((poll, idx)))
-        .set(ballots::void_idx.eq(void_idx))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(ballots::table.find((poll, idx))).set(ballots::void_idx.eq(void_idx)).run(conn)
 }
 
 /// Leaf index of a voter's last ballot that is not void.
@@ -117,7 +112,7 @@ pub fn last_valid_index(
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     let rows = rows.filter(ballots::void_idx.is_null()).order(ballots::idx.desc());
-    Ok(rows.select(ballots::idx).first(conn).optional()?)
+    rows.select(ballots::idx).first_optional(conn)
 }
 
 /// Returns the poll id and leaf index of the ballots whose voters have not been notified yet.
@@ -126,7 +121,7 @@ pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(PollId,
         .filter(diesel::dsl::not(ballots::told))
         .order((ballots::poll_id, ballots::idx))
         .limit(limit);
-    Ok(rows.select((ballots::poll_id, ballots::idx)).load(conn)?)
+    rows.select((ballots::poll_id, ballots::idx)).load(conn)
 }
 
 /// Records that the voters of these ballots were notified. Returns the credentials of the newly
@@ -135,11 +130,12 @@ pub fn mark_notified(conn: &mut Connection, poll: &PollId, leaves: &[i64]) -> Re
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.eq_any(leaves));
     let update =
         diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
-    Ok(update.returning(ballots::credential).load(conn)?)
+    update.returning(ballots::credential).load(conn)
 }
 
 /// How a ballot was cast.
-#[derive(Queryable)]
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = ballots)]
 pub struct CastMethod {
     /// Index of the ballot's leaf.
     pub idx: i64,
@@ -154,18 +150,11 @@ pub struct CastMethod {
 
 /// How each ballot of a poll was cast, in log order.
 pub fn cast_methods(conn: &mut Connection, poll: &PollId) -> Result<Vec<CastMethod>> {
-    let columns = (
-        ballots::idx,
-        ballots::channel,
-        ballots::level,
-        ballots::serial_digest,
-        ballots::attested_by,
-    );
-    Ok(ballots::table
+    ballots::table
         .filter(ballots::poll_id.eq(poll))
         .order(ballots::idx)
-        .select(columns)
-        .load(conn)?)
+        .select(CastMethod::as_select())
+        .load(conn)
 }
 
 /// How each ballot of one voter was cast.
@@ -174,18 +163,11 @@ pub fn list_cast_methods_by_credential(
     poll: &PollId,
     credential: &str,
 ) -> Result<Vec<CastMethod>> {
-    let columns = (
-        ballots::idx,
-        ballots::channel,
-        ballots::level,
-        ballots::serial_digest,
-        ballots::attested_by,
-    );
-    Ok(ballots::table
+    ballots::table
         .filter(ballots::poll_id.eq(poll))
         .filter(ballots::credential.eq(credential))
-        .select(columns)
-        .load(conn)?)
+        .select(CastMethod::as_select())
+        .load(conn)
 }
 
 /// Up to `limit` ballots with a leaf index greater than `after`, with their indexes, in log order.
@@ -196,14 +178,14 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<(i64, String)>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.gt(after));
-    Ok(rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)?)
+    rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)
 }
 
 /// Returns the credential and the leaf index of each voided ballot.
 pub fn list_voided(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, i64)>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::void_idx.is_not_null());
-    Ok(rows.select((ballots::credential, ballots::idx)).load(conn)?)
+    rows.select((ballots::credential, ballots::idx)).load(conn)
 }
 
 /// Returns the indexes of the leaves that voided one voter's ballots.

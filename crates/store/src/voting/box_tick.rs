@@ -1,26 +1,21 @@
 //! The ticks from the lists at the ballot boxes.
 
 use crate::base::prelude::*;
-use crate::base::schema::box_ticks;
 use crate::ids::PollId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, table};
 
-#[derive(Insertable)]
-#[diesel(table_name = box_ticks, treat_none_as_default_value = false)]
-pub struct Tick {
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    pub entered_at: Timestamp,
+table! {
+    pub struct Tick in box_ticks (poll_id, number) {
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        pub entered_at: Timestamp,
+    }
 }
 
 /// Returns when a voter's tick was entered.
 pub fn find(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Timestamp>> {
-    Ok(box_ticks::table
-        .find((poll, number))
-        .select(box_ticks::entered_at)
-        .first(conn)
-        .optional()?)
+    box_ticks::table.find((poll, number)).select(box_ticks::entered_at).first_optional(conn)
 }
 
 pub fn add(conn: &mut Connection, ticks: &[Tick]) -> Result<()> {
@@ -31,7 +26,7 @@ pub fn add(conn: &mut Connection, ticks: &[Tick]) -> Result<()> {
 pub fn remove(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<()> {
     for numbers in numbers.chunks(BATCH_SIZE) {
         let rows = box_ticks::table.filter(box_ticks::poll_id.eq(poll));
-        diesel::delete(rows.filter(box_ticks::number.eq_any(numbers))).execute(conn)?;
+        diesel::delete(rows.filter(box_ticks::number.eq_any(numbers))).run(conn)?;
     }
     Ok(())
 }

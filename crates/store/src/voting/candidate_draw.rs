@@ -1,38 +1,36 @@
 //! Random draws that decide the order of candidates.
 
 use crate::base::prelude::*;
-use crate::base::schema::candidate_draws;
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp};
+use crate::{Connection, Result, Timestamp, table};
 
-/// A random draw. The announcement never changes; the seed is added once.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = candidate_draws, treat_none_as_default_value = false)]
-pub struct Draw {
-    pub poll_id: PollId,
-    /// Number of the draw in its poll, from 0.
-    pub seq: i64,
-    /// The entries to be ordered, as a JSON array of strings.
-    pub entrants: String,
-    pub source: String,
-    /// The earliest time at which the seed can be known.
-    pub seed_from: Timestamp,
-    pub announced_at: Timestamp,
-    pub seed: Option<String>,
-    /// When the seed was entered.
-    pub seeded_at: Option<Timestamp>,
+table! {
+    /// A random draw. The announcement never changes; the seed is added once.
+    pub struct Draw in candidate_draws (poll_id, seq) {
+        pub poll_id: PollId,
+        /// Number of the draw in its poll, from 0.
+        pub seq: i64,
+        /// The entries to be ordered, as a JSON array of strings.
+        pub entrants: String,
+        pub source: String,
+        /// The earliest time at which the seed can be known.
+        pub seed_from: Timestamp,
+        pub announced_at: Timestamp,
+        pub seed: Option<String>,
+        /// When the seed was entered.
+        pub seeded_at: Option<Timestamp>,
+    }
 }
 
 /// Inserts a draw. Returns `StoreError::Duplicate` if its number is already taken.
 pub fn add(conn: &mut Connection, draw: &Draw) -> Result<()> {
-    diesel::insert_into(candidate_draws::table).values(draw).execute(conn)?;
-    Ok(())
+    diesel::insert_into(candidate_draws::table).values(draw).run(conn)
 }
 
 /// All draws of a poll, oldest first.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Draw>> {
     let rows = candidate_draws::table.filter(candidate_draws::poll_id.eq(poll));
-    Ok(rows.order(candidate_draws::seq).select(Draw::as_select()).load(conn)?)
+    rows.order(candidate_draws::seq).load(conn)
 }
 
 /// Stores the seed. Returns false if the draw already has a seed.

@@ -4,43 +4,46 @@ use diesel::dsl::exists;
 use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
-use crate::base::schema::{cast_sessions, mandates, slips, used_nonces};
 use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
-use crate::voting::mandate::MandateKind;
-use crate::{Connection, Result, Timestamp, load_where_in, plus_one};
+use crate::voting::mandate::{MandateKind, mandates};
+use crate::voting::slip::slips;
+use crate::{Connection, Result, Timestamp, load_where_in, plus_one, table};
 
-#[derive(Queryable, Selectable, Insertable, Clone)]
-#[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
-pub struct CastSession {
-    /// SHA-256 of the session secret. The secret itself is kept by the voter's browser.
-    pub id: CastSessionId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    /// The public credential. The voter has proved possession of the matching private credential.
-    pub credential: String,
-    /// The slip with which the session began.
-    pub slip_id: SlipId,
-    /// Digest of the slip's serial, in the form in which it appears in the poll's record.
-    pub serial_digest: String,
-    pub begun_at: Timestamp,
-    pub expires_at: Timestamp,
-    /// Keyed digest of the digits that the page shows to a witness.
-    pub pairing: String,
-    /// Number of attempts to enter the pairing digits or the last four characters of the ID number.
-    pub attempts: i64,
-    /// How the voter's identity was verified.
-    pub level: Option<Identification>,
-    /// JSON with the witnesses' names and their approvals.
-    pub attested_by: String,
-    /// When the voter was identified.
-    pub confirmed_at: Option<Timestamp>,
-    /// Digest of the reference that identifies this session to the real-name service.
-    pub reference: Option<String>,
-    /// When the real-name service reported a person other than the voter.
-    pub another_at: Option<Timestamp>,
-    /// The in-person check, made in advance, by which the voter was identified.
-    pub check_id: Option<IdentityCheckId>,
+table! {
+    #[derive(Clone)]
+    pub struct CastSession in cast_sessions (id) {
+        /// SHA-256 of the session secret. The secret itself is kept by the voter's browser.
+        pub id: CastSessionId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        /// The public credential. The voter has proved possession of the matching private
+        /// credential.
+        pub credential: String,
+        /// The slip with which the session began.
+        pub slip_id: SlipId,
+        /// Digest of the slip's serial, in the form in which it appears in the poll's record.
+        pub serial_digest: String,
+        pub begun_at: Timestamp,
+        pub expires_at: Timestamp,
+        /// Keyed digest of the digits that the page shows to a witness.
+        pub pairing: String,
+        /// Number of attempts to enter the pairing digits or the last four characters of the ID
+        /// number.
+        pub attempts: i64,
+        /// How the voter's identity was verified.
+        pub level: Option<Identification>,
+        /// JSON with the witnesses' names and their approvals.
+        pub attested_by: String,
+        /// When the voter was identified.
+        pub confirmed_at: Option<Timestamp>,
+        /// Digest of the reference that identifies this session to the real-name service.
+        pub reference: Option<String>,
+        /// When the real-name service reported a person other than the voter.
+        pub another_at: Option<Timestamp>,
+        /// The in-person check, made in advance, by which the voter was identified.
+        pub check_id: Option<IdentityCheckId>,
+    }
 }
 
 impl CastSession {
@@ -51,44 +54,49 @@ impl CastSession {
     }
 }
 
+diesel::table! {
+    used_nonces (digest) {
+        digest -> Text,
+        expires_at -> BigInt,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
+diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);
+
 pub fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
-    Ok(diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)?)
+    diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)
 }
 
 /// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used
 /// it.
 pub fn mark_nonce_used(conn: &mut Connection, digest: &str, expires_at: Timestamp) -> Result<()> {
     let row = (used_nonces::digest.eq(digest), used_nonces::expires_at.eq(expires_at));
-    diesel::insert_into(used_nonces::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(used_nonces::table).values(row).run(conn)
 }
 
 pub fn delete_expired(conn: &mut Connection, now: Timestamp) -> Result<()> {
-    diesel::delete(used_nonces::table.filter(used_nonces::expires_at.lt(now))).execute(conn)?;
-    diesel::delete(cast_sessions::table.filter(cast_sessions::expires_at.lt(now))).execute(conn)?;
-    Ok(())
+    diesel::delete(used_nonces::table.filter(used_nonces::expires_at.lt(now))).run(conn)?;
+    diesel::delete(cast_sessions::table.filter(cast_sessions::expires_at.lt(now))).run(conn)
 }
 
 pub fn delete_by_poll(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    diesel::delete(cast_sessions::table.filter(cast_sessions::poll_id.eq(poll))).execute(conn)?;
-    Ok(())
+    diesel::delete(cast_sessions::table.filter(cast_sessions::poll_id.eq(poll))).run(conn)
 }
 
 pub fn delete_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<()> {
     let rows = cast_sessions::table
         .filter(cast_sessions::poll_id.eq(poll))
         .filter(cast_sessions::number.eq(number));
-    diesel::delete(rows).execute(conn)?;
-    Ok(())
+    diesel::delete(rows).run(conn)
 }
 
 pub fn add(conn: &mut Connection, session: &CastSession) -> Result<()> {
-    diesel::insert_into(cast_sessions::table).values(session).execute(conn)?;
-    Ok(())
+    diesel::insert_into(cast_sessions::table).values(session).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &CastSessionId) -> Result<Option<CastSession>> {
-    Ok(cast_sessions::table.find(id).select(CastSession::as_select()).first(conn).optional()?)
+    cast_sessions::table.find(id).first_optional(conn)
 }
 
 /// A session, with the facts needed to decide whether to accept its ballot.
@@ -120,7 +128,7 @@ pub fn list_with_status(
 
     let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
     let rows: Vec<(CastSession, Option<Timestamp>, Option<MandateId>)> =
-        load_where_in!(conn, rows, cast_sessions::id, ids);
+        load_where_in!(conn, rows, cast_sessions::id, ids)?;
 
     let sessions = rows.into_iter().map(|(session, void_at, helper)| SessionWithStatus {
         session,
@@ -133,7 +141,7 @@ pub fn list_with_status(
 /// Finds a voting session by the digest of its reference.
 pub fn by_reference(conn: &mut Connection, reference: &str) -> Result<Option<CastSession>> {
     let row = cast_sessions::table.filter(cast_sessions::reference.eq(reference));
-    Ok(row.select(CastSession::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Returns a slip's latest sessions that are still waiting for the second factor.
@@ -149,7 +157,7 @@ pub fn list_unconfirmed(
         .filter(cast_sessions::expires_at.gt(now))
         .order(cast_sessions::begun_at.desc())
         .limit(8);
-    Ok(rows.select(CastSession::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Increments the attempt counter before the input is checked. Returns whether this attempt is
@@ -164,11 +172,10 @@ pub fn increment_attempts(conn: &mut Connection, id: &CastSessionId, max: i64) -
 
 /// Undoes this transaction's increment of the attempt counter.
 pub fn refund_attempt(conn: &mut Connection, id: &CastSessionId) -> Result<()> {
-    let one_less = std::ops::Sub::sub(cast_sessions::attempts, 1_i64);
+    let one_less = std::ops::Sub::sub(cast_sessions::attempts.assume_not_null(), 1_i64);
     diesel::update(cast_sessions::table.find(id))
         .set(cast_sessions::attempts.eq(one_less))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 /// Sets a new reference for the real-name service. Returns whether the session is still waiting for

@@ -3,38 +3,39 @@
 use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
-use crate::base::schema::{closing_signatures, counts, results, trustee_shares};
 use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-/// The progress of counting a poll's votes.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = counts, treat_none_as_default_value = false)]
-pub struct Count {
-    pub poll_id: PollId,
-    /// Number of submissions by trustees. Transactions update this column to lock the count's row.
-    pub handed_in: i64,
-    /// The signed tally sheet of the paper ballots, with exact areas.
-    pub sheet: String,
-    pub begun_at: Timestamp,
-    /// The encrypted tally with one vote per voter, canonical JSON.
-    pub people_tally: Option<String>,
-    /// The encrypted tally weighted by area, canonical JSON.
-    pub area_tally: Option<String>,
-    /// Number of ballots in the encrypted tallies.
-    pub ballots: Option<i64>,
-    /// Total area of the voters whose ballots are in the encrypted tallies, in 0.01 m².
-    pub area: Option<i64>,
-    /// The closing statement that the trustees sign.
-    pub statement: Option<String>,
-    /// When the sums were computed.
-    pub(crate) tallied_at: Option<Timestamp>,
-    /// When the closing statement reached the required number of signatures.
-    pub signed_at: Option<Timestamp>,
-    /// When the required number of trustees' shares was reached.
-    pub complete_at: Option<Timestamp>,
-    /// JSON with the number of tallied ballots for each ID method.
-    pub(crate) id_methods: Option<String>,
+table! {
+    /// The progress of counting a poll's votes.
+    #[derive(Debug, Clone)]
+    pub struct Count in counts (poll_id) {
+        pub poll_id: PollId,
+        /// Number of submissions by trustees. Transactions update this column to lock the count's
+        /// row.
+        pub handed_in: i64,
+        /// The signed tally sheet of the paper ballots, with exact areas.
+        pub sheet: String,
+        pub begun_at: Timestamp,
+        /// The encrypted tally with one vote per voter, canonical JSON.
+        pub people_tally: Option<String>,
+        /// The encrypted tally weighted by area, canonical JSON.
+        pub area_tally: Option<String>,
+        /// Number of ballots in the encrypted tallies.
+        pub ballots: Option<i64>,
+        /// Total area of the voters whose ballots are in the encrypted tallies, in 0.01 m².
+        pub area: Option<i64>,
+        /// The closing statement that the trustees sign.
+        pub statement: Option<String>,
+        /// When the sums were computed.
+        pub(crate) tallied_at: Option<Timestamp>,
+        /// When the closing statement reached the required number of signatures.
+        pub signed_at: Option<Timestamp>,
+        /// When the required number of trustees' shares was reached.
+        pub complete_at: Option<Timestamp>,
+        /// JSON with the number of tallied ballots for each ID method.
+        pub(crate) id_methods: Option<String>,
+    }
 }
 
 /// A trustee's submission.
@@ -65,34 +66,36 @@ pub struct Tally {
     pub id_methods: String,
 }
 
-/// The result of a count.
-#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = results, treat_none_as_default_value = false)]
-pub struct Outcome {
-    pub poll_id: PollId,
-    /// Number of log entries in the record.
-    pub size: i64,
-    /// The decrypted tally with one vote per voter, canonical JSON.
-    pub people: String,
-    /// The decrypted tally weighted by area, canonical JSON.
-    pub area: String,
-    /// The current certificate, with exact areas.
-    pub certificate: String,
-    /// SHA-256 of the original record as the public gets it, hexadecimal.
-    pub record: String,
-    pub counted_at: Timestamp,
-    /// Whether the record has the revised README files, which explain what the totals can reveal.
-    pub revised_readme: bool,
-    /// The rulings with their exact documents, one on each line, if the result was corrected.
-    pub corrections: Option<String>,
-    /// SHA-256 of the record with all corrections and its supplement, once it has been written.
-    pub corrected_record: Option<String>,
-    /// Number of log entries that the record's supplement covers, if it has one.
-    pub supplement_size: Option<i64>,
-    /// The public edition of `certificate`, if the record has editions.
-    pub public_certificate: Option<String>,
-    /// The public certificate from before any correction, if the record has editions.
-    pub public_original: Option<String>,
+table! {
+    /// The result of a count.
+    #[derive(Debug, Clone)]
+    pub struct Outcome in results (poll_id) {
+        pub poll_id: PollId,
+        /// Number of log entries in the record.
+        pub size: i64,
+        /// The decrypted tally with one vote per voter, canonical JSON.
+        pub people: String,
+        /// The decrypted tally weighted by area, canonical JSON.
+        pub area: String,
+        /// The current certificate, with exact areas.
+        pub certificate: String,
+        /// SHA-256 of the original record as the public gets it, hexadecimal.
+        pub record: String,
+        pub counted_at: Timestamp,
+        /// Whether the record has the revised README files, which explain what the totals can
+        /// reveal.
+        pub revised_readme: bool,
+        /// The rulings with their exact documents, one on each line, if the result was corrected.
+        pub corrections: Option<String>,
+        /// SHA-256 of the record with all corrections and its supplement, once it has been written.
+        pub corrected_record: Option<String>,
+        /// Number of log entries that the record's supplement covers, if it has one.
+        pub supplement_size: Option<i64>,
+        /// The public edition of `certificate`, if the record has editions.
+        pub public_certificate: Option<String>,
+        /// The public certificate from before any correction, if the record has editions.
+        pub public_original: Option<String>,
+    }
 }
 
 impl Outcome {
@@ -134,10 +137,28 @@ const DUE_COUNTS_SQL: &str = "
     WHERE (corrections IS NOT NULL OR supplement_size IS NOT NULL) AND corrected_record IS NULL
     ORDER BY 1";
 
+diesel::table! {
+    closing_signatures (poll_id, place) {
+        poll_id -> Text,
+        place -> BigInt,
+        signature -> Text,
+        at -> BigInt,
+    }
+}
+
+diesel::table! {
+    trustee_shares (poll_id, place) {
+        poll_id -> Text,
+        place -> BigInt,
+        share -> Text,
+        at -> BigInt,
+    }
+}
+
 /// Lists the closed polls that are not waiting for ballot boxes, a tally sheet or trustees. Also
 /// lists the polls whose corrected record has not been written.
 pub fn list_due(conn: &mut Connection) -> Result<Vec<DueCount>> {
-    Ok(diesel::sql_query(DUE_COUNTS_SQL).load(conn)?)
+    diesel::sql_query(DUE_COUNTS_SQL).load(conn)
 }
 
 #[derive(QueryableByName)]
@@ -166,25 +187,24 @@ pub fn begin(conn: &mut Connection, poll: &PollId, sheet: &str, at: Timestamp) -
         counts::sheet.eq(sheet),
         counts::begun_at.eq(at),
     );
-    diesel::insert_into(counts::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(counts::table).values(row).run(conn)
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
-    Ok(counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
+    counts::table.find(poll).first_optional(conn)
 }
 
 /// Returns `None` before the tally, and if version 0.7.0 or earlier computed it.
 pub fn find_id_methods(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
-    let json = counts::table.find(poll).select(counts::id_methods).first::<Option<String>>(conn);
-    Ok(json.optional()?.flatten())
+    let row = counts::table.find(poll).select(counts::id_methods);
+    Ok(row.first_optional::<Option<String>>(conn)?.flatten())
 }
 
 /// Like [`find`], but locks the count until the transaction ends.
 pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
     let update = diesel::update(counts::table.find(poll))
         .set(counts::handed_in.eq(plus_one(counts::handed_in)));
-    Ok(update.returning(counts::all_columns).get_result(conn).optional()?)
+    update.returning(counts::all_columns).get_optional(conn)
 }
 
 /// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they
@@ -201,20 +221,17 @@ pub fn save_tally(
 
 /// Records that enough trustees have signed the closing statement.
 pub fn mark_signed(conn: &mut Connection, poll: &PollId, at: Timestamp) -> Result<()> {
-    diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).run(conn)
 }
 
 /// Records that enough trustees have submitted shares.
 pub fn mark_complete(conn: &mut Connection, poll: &PollId, at: Timestamp) -> Result<()> {
-    diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).execute(conn)?;
-    Ok(())
+    diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).run(conn)
 }
 
 /// Stores the result. Returns `StoreError::Duplicate` if a result already exists.
 pub fn save_outcome(conn: &mut Connection, outcome: &Outcome) -> Result<()> {
-    diesel::insert_into(results::table).values(outcome).execute(conn)?;
-    Ok(())
+    diesel::insert_into(results::table).values(outcome).run(conn)
 }
 
 /// Replaces the certificate, and marks the record as outdated.
@@ -231,32 +248,27 @@ pub fn supersede(
         results::corrections.eq(corrections),
         results::corrected_record.eq(None::<String>),
     );
-    diesel::update(results::table.find(poll)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(results::table.find(poll)).set(change).run(conn)
 }
 
 /// Extends the supplement to `size` log entries, and marks the record as outdated.
 pub fn extend_supplement(conn: &mut Connection, poll: &PollId, size: i64) -> Result<()> {
     let change = (results::supplement_size.eq(size), results::corrected_record.eq(None::<String>));
-    diesel::update(results::table.find(poll)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(results::table.find(poll)).set(change).run(conn)
 }
 
 pub fn save_corrected_record(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<()> {
-    diesel::update(results::table.find(poll))
-        .set(results::corrected_record.eq(digest))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(results::table.find(poll)).set(results::corrected_record.eq(digest)).run(conn)
 }
 
 /// The result, if the poll is counted.
 pub fn outcome(conn: &mut Connection, poll: &PollId) -> Result<Option<Outcome>> {
-    Ok(results::table.find(poll).select(Outcome::as_select()).first(conn).optional()?)
+    results::table.find(poll).first_optional(conn)
 }
 
 /// When a poll's votes were counted. `None` until they are.
 pub fn find_counted_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Timestamp>> {
-    Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
+    results::table.find(poll).select(results::counted_at).first_optional(conn)
 }
 
 pub fn add_signature(
@@ -270,8 +282,7 @@ pub fn add_signature(
         closing_signatures::signature.eq(&submission.text),
         closing_signatures::at.eq(submission.at),
     );
-    diesel::insert_into(closing_signatures::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(closing_signatures::table).values(row).run(conn)
 }
 
 /// All signatures, ordered by trustee number.
@@ -281,7 +292,7 @@ pub fn signatures(conn: &mut Connection, poll: &PollId) -> Result<Vec<Submission
         .order(closing_signatures::place);
     let columns =
         (closing_signatures::place, closing_signatures::signature, closing_signatures::at);
-    Ok(rows.select(columns).load(conn)?)
+    rows.select(columns).load(conn)
 }
 
 pub fn add_share(conn: &mut Connection, poll: &PollId, submission: &SubmissionRow) -> Result<()> {
@@ -291,8 +302,7 @@ pub fn add_share(conn: &mut Connection, poll: &PollId, submission: &SubmissionRo
         trustee_shares::share.eq(&submission.text),
         trustee_shares::at.eq(submission.at),
     );
-    diesel::insert_into(trustee_shares::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(trustee_shares::table).values(row).run(conn)
 }
 
 /// All shares, ordered by trustee number.
@@ -300,5 +310,5 @@ pub fn shares(conn: &mut Connection, poll: &PollId) -> Result<Vec<SubmissionRow>
     let rows =
         trustee_shares::table.filter(trustee_shares::poll_id.eq(poll)).order(trustee_shares::place);
     let columns = (trustee_shares::place, trustee_shares::share, trustee_shares::at);
-    Ok(rows.select(columns).load(conn)?)
+    rows.select(columns).load(conn)
 }

@@ -3,36 +3,38 @@
 use yepiao_election::roll::UnitAddress;
 
 use crate::base::prelude::*;
-use crate::base::schema::late_owners;
 use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in};
+use crate::{
+    Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
+};
 
 column_enum! {
     /// Whether a second person has agreed that the change applies to the poll.
     pub enum LateOwnerState { Waiting, Approved, Declined }
 }
 
-/// The state of one change in one poll.
-#[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = late_owners, treat_none_as_default_value = false)]
-pub struct LateOwner {
-    pub id: LateOwnerId,
-    pub poll_id: PollId,
-    pub building: String,
-    pub stair: String,
-    pub room: String,
-    /// The version of the roll that made the change.
-    pub roll_number: i64,
-    pub claim_id: Option<ClaimId>,
-    /// The names, as encrypted JSON. Rows from 0.5.0 have none, and add the claimant.
-    pub content: Option<String>,
-    pub state: LateOwnerState,
-    /// The account that changed the roll or confirmed the claim.
-    pub confirmed_by: AccountId,
-    pub confirmed_at: Timestamp,
-    /// The account that approved or declined it afterwards.
-    pub reviewed_by: Option<AccountId>,
-    pub reviewed_at: Option<Timestamp>,
+table! {
+    /// The state of one change in one poll.
+    #[derive(Clone)]
+    pub struct LateOwner in late_owners (id) {
+        pub id: LateOwnerId,
+        pub poll_id: PollId,
+        pub building: String,
+        pub stair: String,
+        pub room: String,
+        /// The version of the roll that made the change.
+        pub roll_number: i64,
+        pub claim_id: Option<ClaimId>,
+        /// The names, as encrypted JSON. Rows from 0.5.0 have none, and add the claimant.
+        pub content: Option<String>,
+        pub state: LateOwnerState,
+        /// The account that changed the roll or confirmed the claim.
+        pub confirmed_by: AccountId,
+        pub confirmed_at: Timestamp,
+        /// The account that approved or declined it afterwards.
+        pub reviewed_by: Option<AccountId>,
+        pub reviewed_at: Option<Timestamp>,
+    }
 }
 
 impl LateOwner {
@@ -52,7 +54,7 @@ pub fn add(conn: &mut Connection, rows: &[LateOwner]) -> Result<()> {
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &LateOwnerId) -> Result<Option<LateOwner>> {
     let row = late_owners::table.find(id).filter(late_owners::poll_id.eq(poll));
-    Ok(row.select(LateOwner::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Lists up to `limit` of a poll's rows in this state, oldest first.
@@ -66,7 +68,7 @@ pub fn list(
         .filter(late_owners::poll_id.eq(poll))
         .filter(late_owners::state.eq(state))
         .order((late_owners::roll_number, late_owners::id));
-    Ok(rows.limit(limit).select(LateOwner::as_select()).load(conn)?)
+    rows.limit(limit).load(conn)
 }
 
 /// Lists a poll's rows for these room numbers in any building. Each room's rows are ordered oldest
@@ -76,22 +78,18 @@ pub fn list_by_rooms(
     poll: &PollId,
     rooms: &[String],
 ) -> Result<Vec<LateOwner>> {
-    let mut changes = Vec::new();
-    for rooms in rooms.chunks(BATCH_SIZE) {
+    load_in_batches(rooms, |rooms| {
         let rows = late_owners::table
             .filter(late_owners::poll_id.eq(poll))
-            .order((late_owners::roll_number, late_owners::id))
-            .select(LateOwner::as_select());
-        let found: Vec<LateOwner> = load_where_in!(conn, rows, late_owners::room, rooms);
-        changes.extend(found);
-    }
-    Ok(changes)
+            .order((late_owners::roll_number, late_owners::id));
+        load_where_in!(conn, rows, late_owners::room, rooms)
+    })
 }
 
 /// Lists a claim's rows, ordered by poll.
 pub fn list_by_claim(conn: &mut Connection, claim: &ClaimId) -> Result<Vec<LateOwner>> {
     let rows = late_owners::table.filter(late_owners::claim_id.eq(claim));
-    Ok(rows.order(late_owners::poll_id).select(LateOwner::as_select()).load(conn)?)
+    rows.order(late_owners::poll_id).load(conn)
 }
 
 /// Stores a row's claim, content and review.
@@ -103,11 +101,9 @@ pub fn update(conn: &mut Connection, row: &LateOwner) -> Result<()> {
         late_owners::reviewed_by.eq(&row.reviewed_by),
         late_owners::reviewed_at.eq(row.reviewed_at),
     );
-    diesel::update(late_owners::table.find(&row.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(late_owners::table.find(&row.id)).set(change).run(conn)
 }
 
 pub fn delete(conn: &mut Connection, id: &LateOwnerId) -> Result<()> {
-    diesel::delete(late_owners::table.find(id)).execute(conn)?;
-    Ok(())
+    diesel::delete(late_owners::table.find(id)).run(conn)
 }

@@ -1,9 +1,9 @@
 //! Nominations (自荐、推荐).
 
 use crate::base::prelude::*;
-use crate::base::schema::{nominations, polls};
 use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::voting::poll::polls;
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     pub enum NominationStatus { AwaitsConsent, InReview, Accepted, Rejected, Withdrawn }
@@ -19,37 +19,37 @@ column_enum! {
     pub enum FormQueue { Ordinary, Bulk }
 }
 
-#[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = nominations, treat_none_as_default_value = false)]
-pub struct Nomination {
-    /// UUIDv7.
-    pub id: NominationId,
-    pub poll_id: PollId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The nomination number. It has 8 characters, and the last one is a check character.
-    pub number: String,
-    /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
-    pub secret_digest: String,
-    /// The lookup key that identifies the nominee as a right holder on the roll.
-    pub holder: OwnerId,
-    /// The staff account that has the same phone number as the nominee, if there is one.
-    pub account_id: Option<AccountId>,
-    /// Who made the nomination.
-    pub origin: OriginKind,
-    pub standing: NominationStatus,
-    /// The nomination's content as encrypted JSON. `None` once it has been erased.
-    pub content: Option<String>,
-    /// When it arrived.
-    pub created_at: Timestamp,
-    /// Set until staff have checked who submitted the form. Until then, `holder` is empty.
-    pub form_queue: Option<FormQueue>,
+table! {
+    #[derive(Clone)]
+    pub struct Nomination in nominations (id) {
+        /// UUIDv7.
+        pub id: NominationId,
+        pub poll_id: PollId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        /// The nomination number. It has 8 characters, and the last one is a check character.
+        pub number: String,
+        /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
+        pub secret_digest: String,
+        /// The lookup key that identifies the nominee as a right holder on the roll.
+        pub holder: OwnerId,
+        /// The staff account that has the same phone number as the nominee, if there is one.
+        pub account_id: Option<AccountId>,
+        /// Who made the nomination.
+        pub origin: OriginKind,
+        pub standing: NominationStatus,
+        /// The nomination's content as encrypted JSON. `None` once it has been erased.
+        pub content: Option<String>,
+        /// When it arrived.
+        pub created_at: Timestamp,
+        /// Set until staff have checked who submitted the form. Until then, `holder` is empty.
+        pub form_queue: Option<FormQueue>,
+    }
 }
 
 /// Inserts a nomination. Returns `StoreError::Duplicate` if its number is already taken.
 pub fn add(conn: &mut Connection, nomination: &Nomination) -> Result<()> {
-    diesel::insert_into(nominations::table).values(nomination).execute(conn)?;
-    Ok(())
+    diesel::insert_into(nominations::table).values(nomination).run(conn)
 }
 
 pub fn by_id(
@@ -58,7 +58,7 @@ pub fn by_id(
     id: &NominationId,
 ) -> Result<Option<Nomination>> {
     let row = nominations::table.find(id).filter(nominations::poll_id.eq(poll));
-    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds a nomination by number and digest of the secret. Both have to match.
@@ -66,7 +66,7 @@ pub fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Op
     let row = nominations::table
         .filter(nominations::number.eq(number))
         .filter(nominations::secret_digest.eq(digest));
-    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Lists the later copies of a nomination, newest first. They share its secret.
@@ -75,15 +75,11 @@ pub fn list_copies(conn: &mut Connection, original: &Nomination) -> Result<Vec<N
         .filter(nominations::secret_digest.eq(&original.secret_digest))
         .filter(nominations::id.gt(&original.id))
         .order(nominations::id.desc());
-    Ok(rows.select(Nomination::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nomination>> {
-    Ok(nominations::table
-        .filter(nominations::number.eq(number))
-        .select(Nomination::as_select())
-        .first(conn)
-        .optional()?)
+    nominations::table.filter(nominations::number.eq(number)).first_optional(conn)
 }
 
 /// A right holder's nominations in a community's public polls, newest first, each with its poll's
@@ -95,7 +91,7 @@ pub fn list_public_by_holder(
 ) -> Result<Vec<(Nomination, String)>> {
     let rows =
         nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
-    let rows: Vec<Nomination> = rows.select(Nomination::as_select()).load(conn)?;
+    let rows: Vec<Nomination> = rows.load(conn)?;
     if rows.is_empty() {
         return Ok(Vec::new());
     }
@@ -145,7 +141,7 @@ pub fn page(
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_null())
         .filter(nominations::id.gt(after));
-    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+    rows.order(nominations::id).limit(limit).load(conn)
 }
 
 /// Like [`page`], for the unchecked forms that were not withdrawn.
@@ -160,7 +156,7 @@ pub fn page_forms(
         .filter(nominations::form_queue.is_not_null())
         .filter(nominations::content.is_not_null())
         .filter(nominations::id.gt(after));
-    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+    rows.order(nominations::id).limit(limit).load(conn)
 }
 
 /// Counts a poll's unchecked forms with this status.
@@ -169,12 +165,9 @@ pub fn count_forms(conn: &mut Connection, poll: &PollId, status: NominationStatu
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_not_null())
         .filter(nominations::standing.eq(status));
-    Ok(rows.count().get_result(conn)?)
+    rows.count().get_result(conn)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&NominationId]) -> Result<Vec<Nomination>> {
-    Ok(nominations::table
-        .filter(nominations::id.eq_any(ids.iter().copied()))
-        .select(Nomination::as_select())
-        .load(conn)?)
+    nominations::table.filter(nominations::id.eq_any(ids.iter().copied())).load(conn)
 }

@@ -5,74 +5,78 @@ use yepiao_assembly::notice::posting::Seen;
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::{notices, polls, postings};
 use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::voting::poll::polls;
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = notices, treat_none_as_default_value = false)]
-pub struct Notice {
-    /// UUIDv7.
-    pub id: NoticeId,
-    pub poll_id: PollId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub kind: NoticeKind,
-    /// The text as JSON; canonical JSON once the notice is frozen.
-    pub text: String,
-    /// JSON array of the places where it must be posted.
-    pub places: String,
-    /// SHA-256 of the frozen text, hexadecimal.
-    pub digest: Option<String>,
-    /// Digest of the notice that this one corrects.
-    pub corrects: Option<String>,
-    pub created_at: Timestamp,
-    pub created_by: AccountId,
-    pub frozen_at: Option<Timestamp>,
-    /// The account that froze it.
-    pub frozen_by: Option<AccountId>,
-    /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
-    pub relayed_by: Option<Enterer>,
-    /// Structured data about the notice's content, as JSON.
-    pub meaning: String,
+table! {
+    #[derive(Debug)]
+    pub struct Notice in notices (id) {
+        /// UUIDv7.
+        pub id: NoticeId,
+        pub poll_id: PollId,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub kind: NoticeKind,
+        /// The text as JSON; canonical JSON once the notice is frozen.
+        pub text: String,
+        /// JSON array of the places where it must be posted.
+        pub places: String,
+        /// SHA-256 of the frozen text, hexadecimal.
+        pub digest: Option<String>,
+        /// Digest of the notice that this one corrects.
+        pub corrects: Option<String>,
+        pub created_at: Timestamp,
+        pub created_by: AccountId,
+        pub frozen_at: Option<Timestamp>,
+        /// The account that froze it.
+        pub frozen_by: Option<AccountId>,
+        /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
+        pub relayed_by: Option<Enterer>,
+        /// Structured data about the notice's content, as JSON.
+        pub meaning: String,
+    }
 }
 
-/// The result of checking whether a notice is posted at a location. Rows are never changed
-/// ([`crate::base::guards`]).
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = postings, treat_none_as_default_value = false)]
-pub struct Posting {
-    /// UUIDv7.
-    pub id: PostingId,
-    pub notice_id: NoticeId,
-    /// The location that was checked.
-    pub place: String,
-    /// Whether the notice was found at this location.
-    pub seen: Seen,
-    /// When the location was checked.
-    pub at: Timestamp,
-    pub recorded_at: Timestamp,
-    pub recorded_by: AccountId,
-    /// The photo's file id.
-    pub photo_id: FileId,
-    /// SHA-256 of the photo, hexadecimal.
-    pub photo_digest: String,
+table! {
+    /// The result of checking whether a notice is posted at a location. Rows are never changed
+    /// ([`crate::base::guards`]).
+    #[derive(Debug)]
+    pub struct Posting in postings (id) {
+        /// UUIDv7.
+        pub id: PostingId,
+        pub notice_id: NoticeId,
+        /// The location that was checked.
+        pub place: String,
+        /// Whether the notice was found at this location.
+        pub seen: Seen,
+        /// When the location was checked.
+        pub at: Timestamp,
+        pub recorded_at: Timestamp,
+        pub recorded_by: AccountId,
+        /// The photo's file id.
+        pub photo_id: FileId,
+        /// SHA-256 of the photo, hexadecimal.
+        pub photo_digest: String,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(notices, postings);
+diesel::allow_tables_to_appear_in_same_query!(notices, polls);
 
 pub fn add(conn: &mut Connection, notice: &Notice) -> Result<()> {
-    diesel::insert_into(notices::table).values(notice).execute(conn)?;
-    Ok(())
+    diesel::insert_into(notices::table).values(notice).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &NoticeId) -> Result<Option<Notice>> {
     let row = notices::table.find(id).filter(notices::poll_id.eq(poll));
-    Ok(row.select(Notice::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// The frozen notice with this digest.
 pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Notice>> {
     let row = notices::table.filter(notices::digest.eq(digest));
-    Ok(row.select(Notice::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Returns a page of a poll's notices with an id greater than `after`, oldest first. `only_frozen`
@@ -85,11 +89,11 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<Notice>> {
     let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::id.gt(after));
-    let rows = rows.order(notices::id).limit(limit).select(Notice::as_select());
+    let rows = rows.order(notices::id).limit(limit);
     if only_frozen {
-        Ok(rows.filter(notices::digest.is_not_null()).load(conn)?)
+        rows.filter(notices::digest.is_not_null()).load(conn)
     } else {
-        Ok(rows.load(conn)?)
+        rows.load(conn)
     }
 }
 
@@ -108,10 +112,7 @@ pub fn list_frozen_with_postings(
     let rows = postings::table
         .filter(postings::notice_id.eq_any(frozen().select(notices::id)))
         .order(postings::id);
-    Ok((
-        frozen().select(Notice::as_select()).load(conn)?,
-        rows.select(Posting::as_select()).load(conn)?,
-    ))
+    Ok((frozen().load(conn)?, rows.load(conn)?))
 }
 
 /// A frozen notice without its text.
@@ -145,7 +146,7 @@ pub fn list_frozen(conn: &mut Connection, community: &CommunityId) -> Result<Vec
         notices::kind,
         notices::corrects,
     );
-    Ok(rows.select(columns).load(conn)?)
+    rows.select(columns).load(conn)
 }
 
 /// Whether another poll of the community has a frozen notice of this kind.
@@ -164,24 +165,20 @@ pub fn is_frozen_in_other_poll(
     Ok(rows
         .filter(notices::digest.is_not_null())
         .select(notices::id)
-        .first::<String>(conn)
-        .optional()?
+        .first_optional::<String>(conn)?
         .is_some())
 }
 
 /// A poll's newest notice.
 pub fn latest(conn: &mut Connection, poll: &PollId) -> Result<Option<Notice>> {
     let rows = notices::table.filter(notices::poll_id.eq(poll)).order(notices::id.desc());
-    Ok(rows.select(Notice::as_select()).first(conn).optional()?)
+    rows.first_optional(conn)
 }
 
 /// Digests of the frozen notices that correct this one.
 pub fn corrections(conn: &mut Connection, digest: &str) -> Result<Vec<String>> {
     let rows = notices::table.filter(notices::corrects.eq(digest)).order(notices::id);
-    Ok(rows
-        .filter(notices::digest.is_not_null())
-        .select(notices::digest.assume_not_null())
-        .load(conn)?)
+    rows.filter(notices::digest.is_not_null()).select(notices::digest.assume_not_null()).load(conn)
 }
 
 /// Updates a draft's text and locations, unless it was changed since `notice.version`. Returns
@@ -243,8 +240,7 @@ pub fn discard(conn: &mut Connection, id: &NoticeId, version: i64) -> Result<boo
 }
 
 pub fn add_posting(conn: &mut Connection, posting: &Posting) -> Result<()> {
-    diesel::insert_into(postings::table).values(posting).execute(conn)?;
-    Ok(())
+    diesel::insert_into(postings::table).values(posting).run(conn)
 }
 
 /// Returns a page of a notice's postings with an id greater than `after`, oldest first.
@@ -256,7 +252,7 @@ pub fn postings(
 ) -> Result<Vec<Posting>> {
     let rows =
         postings::table.filter(postings::notice_id.eq(notice)).filter(postings::id.gt(after));
-    Ok(rows.order(postings::id).limit(limit).select(Posting::as_select()).load(conn)?)
+    rows.order(postings::id).limit(limit).load(conn)
 }
 
 pub fn posting(
@@ -265,5 +261,5 @@ pub fn posting(
     id: &PostingId,
 ) -> Result<Option<Posting>> {
     let row = postings::table.find(id).filter(postings::notice_id.eq(notice));
-    Ok(row.select(Posting::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }

@@ -5,13 +5,27 @@ use std::collections::BTreeMap;
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{objection_findings as findings, objections, poll_counters};
 use crate::ids::{ObjectionId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one};
+use crate::voting::poll::poll_counters;
+use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The answer to an objection.
     pub enum ObjectionDecision { Upheld, Partly, Rejected }
+}
+
+// Further columns of `objections`, because diesel allows only 16 in one definition.
+diesel::table! {
+    #[sql_name = "objections"]
+    findings (id) {
+        id -> Text,
+        poll_id -> Text,
+        number -> BigInt,
+        answered_at -> Nullable<BigInt>,
+        decision -> Nullable<Text>,
+        named_voters -> Text,
+        miscount -> Bool,
+    }
 }
 
 /// The decisions that uphold an objection. A list can use the index, unlike "not rejected".
@@ -35,38 +49,39 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = objections, treat_none_as_default_value = false)]
-pub struct Objection {
-    /// UUIDv7.
-    pub id: ObjectionId,
-    pub poll_id: PollId,
-    /// The objection's number, from 1, in order of arrival.
-    pub number: i64,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    pub about: ObjectionTopic,
-    /// The poll's state when the objection was received.
-    pub state: Phase,
-    /// When it arrived.
-    pub at: Timestamp,
-    /// The objector's masked name, such as `王**`.
-    pub masked_name: String,
-    /// Name, address and contact data as encrypted JSON.
-    pub person: String,
-    /// The encrypted text.
-    pub text: String,
-    /// When the objection was last answered or withdrawn. Until then, it blocks the poll.
-    pub answered_at: Option<Timestamp>,
-    pub decision: Option<ObjectionDecision>,
-    /// A summary that can be published.
-    pub summary: Option<String>,
-    pub answer: Option<String>,
-    /// The most people that the objection could affect. Set only for objections made after the
-    /// announcement.
-    pub disputed_people: Option<i64>,
-    /// The largest area that the objection could affect, in 0.01 m².
-    pub disputed_area: Option<i64>,
+table! {
+    #[derive(Debug)]
+    pub struct Objection in objections (id) {
+        /// UUIDv7.
+        pub id: ObjectionId,
+        pub poll_id: PollId,
+        /// The objection's number, from 1, in order of arrival.
+        pub number: i64,
+        /// Row version, incremented on every update.
+        pub version: i64,
+        pub about: ObjectionTopic,
+        /// The poll's state when the objection was received.
+        pub state: Phase,
+        /// When it arrived.
+        pub at: Timestamp,
+        /// The objector's masked name, such as `王**`.
+        pub masked_name: String,
+        /// Name, address and contact data as encrypted JSON.
+        pub person: String,
+        /// The encrypted text.
+        pub text: String,
+        /// When the objection was last answered or withdrawn. Until then, it blocks the poll.
+        pub answered_at: Option<Timestamp>,
+        pub decision: Option<ObjectionDecision>,
+        /// A summary that can be published.
+        pub summary: Option<String>,
+        pub answer: Option<String>,
+        /// The most people that the objection could affect. Set only for objections made after the
+        /// announcement.
+        pub disputed_people: Option<i64>,
+        /// The largest area that the objection could affect, in 0.01 m².
+        pub disputed_area: Option<i64>,
+    }
 }
 
 /// What the answer to an objection establishes.
@@ -96,24 +111,23 @@ pub fn reserve_next_number(conn: &mut Connection, poll: &PollId) -> Result<Optio
     let update = diesel::update(poll_counters::table.find(poll))
         .set(poll_counters::next_objection.eq(plus_one(poll_counters::next_objection)))
         .returning(poll_counters::next_objection);
-    let next: Option<i64> = update.get_result(conn).optional()?;
+    let next: Option<i64> = update.get_optional(conn)?;
     Ok(next.map(|next| next.saturating_sub(1)))
 }
 
 pub fn add(conn: &mut Connection, objection: &Objection) -> Result<()> {
-    diesel::insert_into(objections::table).values(objection).execute(conn)?;
-    Ok(())
+    diesel::insert_into(objections::table).values(objection).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &ObjectionId) -> Result<Option<Objection>> {
-    Ok(objections::table.find(id).select(Objection::as_select()).first(conn).optional()?)
+    objections::table.find(id).first_optional(conn)
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Objection>> {
     let row = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::number.eq(number));
-    Ok(row.select(Objection::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Returns a page of objections after number `after`. `answered` selects only answered or only
@@ -129,13 +143,12 @@ pub fn page(
         .filter(objections::poll_id.eq(poll))
         .filter(objections::number.gt(after))
         .order(objections::number)
-        .limit(limit)
-        .select(Objection::as_select());
-    Ok(match answered {
-        None => rows.load(conn)?,
-        Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn)?,
-        Some(false) => rows.filter(objections::answered_at.is_null()).load(conn)?,
-    })
+        .limit(limit);
+    match answered {
+        None => rows.load(conn),
+        Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn),
+        Some(false) => rows.filter(objections::answered_at.is_null()).load(conn),
+    }
 }
 
 /// Lists the objections that were upheld in full or in part, oldest first.
@@ -143,7 +156,7 @@ pub fn list_upheld(conn: &mut Connection, poll: &PollId) -> Result<Vec<Objection
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::decision.eq_any(upholding_decisions()));
-    let mut rows = rows.select(Objection::as_select()).load(conn)?;
+    let mut rows = rows.load(conn)?;
 
     // With `ORDER BY`, SQLite would choose the index of numbers and read every objection.
     rows.sort_by_key(|row: &Objection| row.number);
@@ -160,7 +173,7 @@ pub fn list_miscount_flags(conn: &mut Connection, poll: &PollId) -> Result<BTree
 }
 
 pub fn load_finding(conn: &mut Connection, id: &ObjectionId) -> Result<FindingRow> {
-    Ok(findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)?)
+    findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)
 }
 
 /// Maps the number of each upheld objection to its finding.
@@ -175,8 +188,7 @@ pub fn list_findings(conn: &mut Connection, poll: &PollId) -> Result<BTreeMap<i6
 pub fn save_finding(conn: &mut Connection, id: &ObjectionId, finding: &FindingRow) -> Result<()> {
     let change =
         (findings::named_voters.eq(&finding.named_voters), findings::miscount.eq(finding.miscount));
-    diesel::update(findings::table.find(id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(findings::table.find(id)).set(change).run(conn)
 }
 
 /// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it
@@ -205,8 +217,7 @@ pub fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()>
         objections::answered_at.eq(objection.answered_at),
         objections::version.eq(plus_one(objections::version)),
     );
-    diesel::update(objections::table.find(&objection.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(objections::table.find(&objection.id)).set(change).run(conn)
 }
 
 /// Number of unanswered objections with one of these topics.
@@ -219,7 +230,7 @@ pub fn count_unanswered(
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::answered_at.is_null());
-    Ok(rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)?)
+    rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)
 }
 
 /// The newest unanswered objections with this topic and masked name.
@@ -235,11 +246,7 @@ pub fn newest_unanswered(
         .filter(objections::answered_at.is_null());
     let rows =
         rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
-    Ok(rows
-        .order(objections::number.desc())
-        .limit(limit)
-        .select(Objection::as_select())
-        .load(conn)?)
+    rows.order(objections::number.desc()).limit(limit).load(conn)
 }
 
 /// Overwrites the objector's data and the text with the given encrypted values, and clears the
@@ -250,7 +257,6 @@ pub fn erase(conn: &mut Connection, id: &ObjectionId, person: &str, text: &str) 
         objections::text.eq(text),
         objections::masked_name.eq("**"),
     );
-    diesel::update(objections::table.find(id)).set(change).execute(conn)?;
-    diesel::update(findings::table.find(id)).set(findings::named_voters.eq("[]")).execute(conn)?;
-    Ok(())
+    diesel::update(objections::table.find(id)).set(change).run(conn)?;
+    diesel::update(findings::table.find(id)).set(findings::named_voters.eq("[]")).run(conn)
 }

@@ -3,56 +3,70 @@
 use yepiao_assembly::course::Phase;
 
 use crate::StoreError;
-use crate::accounts::community;
+use crate::accounts::community::{self, communities};
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
-use crate::base::schema::{communities, polls};
 use crate::base::search::{Pattern, matches_pattern};
 use crate::ids::{CommunityId, PollId, RollId};
-use crate::{Connection, Result, Timestamp, plus_one};
+use crate::{Connection, Result, Timestamp, plus_one, table};
 
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = polls, treat_none_as_default_value = false)]
-pub struct Poll {
-    /// The poll's id, which consists of 22 Base58 characters.
-    pub id: PollId,
-    pub community_id: CommunityId,
-    /// Row version, incremented on every update.
-    pub version: i64,
-    /// The title, as printed on the ballot.
-    pub title: String,
-    /// Description; may be empty.
-    pub text: String,
-    /// JSON array of the questions, without candidates.
-    pub items: String,
-    /// Structured data about the purpose of the poll and its questions, as JSON.
-    pub meaning: String,
-    /// JSON array of the published candidates.
-    pub candidates: Option<String>,
-    /// The exact text of `rules.toml`.
-    pub rules: String,
-    /// Canonical JSON of the poll's state machine.
-    pub course: String,
-    /// The poll's state. It is copied from `course`, so that queries can filter by it.
-    pub state: Phase,
-    /// When the poll first became public.
-    pub public_since: Option<Timestamp>,
-    /// The published version of the roll.
-    pub roll_version_id: Option<RollId>,
-    /// SHA-256 of the published masked roll, hexadecimal.
-    pub masked_digest: Option<String>,
-    /// The number that the next step will get.
-    pub next_step: i64,
-    pub created_at: Timestamp,
+table! {
+    #[derive(Debug, AsChangeset)]
+    pub struct Poll in polls (id) {
+        /// The poll's id, which consists of 22 Base58 characters.
+        pub id: PollId,
+        #[diesel(skip_update)]
+        pub community_id: CommunityId,
+        /// Row version, incremented on every update.
+        #[diesel(skip_update)]
+        pub version: i64,
+        /// The title, as printed on the ballot.
+        pub title: String,
+        /// Description; may be empty.
+        pub text: String,
+        /// JSON array of the questions, without candidates.
+        pub items: String,
+        /// Structured data about the purpose of the poll and its questions, as JSON.
+        pub meaning: String,
+        /// JSON array of the published candidates.
+        pub candidates: Option<String>,
+        /// The exact text of `rules.toml`.
+        pub rules: String,
+        /// Canonical JSON of the poll's state machine.
+        pub course: String,
+        /// The poll's state. It is copied from `course`, so that queries can filter by it.
+        pub state: Phase,
+        /// When the poll first became public.
+        pub public_since: Option<Timestamp>,
+        /// The published version of the roll.
+        pub roll_version_id: Option<RollId>,
+        /// SHA-256 of the published masked roll, hexadecimal.
+        pub masked_digest: Option<String>,
+        /// The number that the next step will get.
+        pub next_step: i64,
+        #[diesel(skip_update)]
+        pub created_at: Timestamp,
+    }
 }
 
+// A second definition of `polls`, because diesel allows only 16 columns in each.
+diesel::table! {
+    #[sql_name = "polls"]
+    poll_counters (id) {
+        id -> Text,
+        state -> Text,
+        next_objection -> BigInt,
+    }
+}
+
+diesel::allow_tables_to_appear_in_same_query!(polls, communities);
+
 pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
-    diesel::insert_into(polls::table).values(poll).execute(conn)?;
-    Ok(())
+    diesel::insert_into(polls::table).values(poll).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, id: &PollId) -> Result<Option<Poll>> {
-    Ok(polls::table.find(id).select(Poll::as_select()).first(conn).optional()?)
+    polls::table.find(id).first_optional(conn)
 }
 
 /// Like [`by_id`], for an id that another row refers to.
@@ -66,7 +80,7 @@ pub fn get(conn: &mut Connection, id: &PollId) -> Result<Poll> {
 /// here because the transaction may go on to change the roll or the committee.
 pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
     let community_id: Option<CommunityId> =
-        polls::table.find(id).select(polls::community_id).first(conn).optional()?;
+        polls::table.find(id).select(polls::community_id).first_optional(conn)?;
     let Some(community_id) = community_id else { return Ok(false) };
     community::lock(conn, &community_id)?;
 
@@ -79,7 +93,7 @@ pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
 }
 
 pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<PollId>> {
-    Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
+    polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)
 }
 
 pub fn ids_in_phases(
@@ -88,7 +102,7 @@ pub fn ids_in_phases(
     phases: &[Phase],
 ) -> Result<Vec<PollId>> {
     let rows = polls::table.filter(polls::community_id.eq(community));
-    Ok(rows.filter(polls::state.eq_any(phases.to_vec())).select(polls::id).load(conn)?)
+    rows.filter(polls::state.eq_any(phases.to_vec())).select(polls::id).load(conn)
 }
 
 /// Whether another poll of the community has the same title, and is public and not yet final or
@@ -122,13 +136,12 @@ pub fn page(
                 .or(polls::created_at.eq(after.at).and(polls::id.gt(after.id))),
         )
         .order((polls::created_at, polls::id))
-        .limit(limit)
-        .select(Poll::as_select());
+        .limit(limit);
 
     if only_public {
-        return Ok(rows.filter(polls::public_since.is_not_null()).load(conn)?);
+        return rows.filter(polls::public_since.is_not_null()).load(conn);
     }
-    Ok(rows.load(conn)?)
+    rows.load(conn)
 }
 
 /// A row in the list of public polls.
@@ -159,29 +172,15 @@ pub fn public_page(
         .limit(limit)
         .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));
 
-    let Some(search) = search else { return Ok(rows.load(conn)?) };
+    let Some(search) = search else { return rows.load(conn) };
     let matches_search =
         matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search));
-    Ok(rows.filter(matches_search.or(communities::id.eq_any(&search.communities))).load(conn)?)
+    rows.filter(matches_search.or(communities::id.eq_any(&search.communities))).load(conn)
 }
 
 /// Updates a poll, unless it was changed since `poll.version`. Returns whether it was updated.
 pub fn update(conn: &mut Connection, poll: &Poll) -> Result<bool> {
     let row = polls::table.find(&poll.id).filter(polls::version.eq(poll.version));
-    let change = (
-        polls::title.eq(&poll.title),
-        polls::text.eq(&poll.text),
-        polls::items.eq(&poll.items),
-        polls::meaning.eq(&poll.meaning),
-        polls::candidates.eq(&poll.candidates),
-        polls::rules.eq(&poll.rules),
-        polls::course.eq(&poll.course),
-        polls::state.eq(&poll.state),
-        polls::public_since.eq(poll.public_since),
-        polls::roll_version_id.eq(&poll.roll_version_id),
-        polls::masked_digest.eq(&poll.masked_digest),
-        polls::next_step.eq(poll.next_step),
-        polls::version.eq(plus_one(polls::version)),
-    );
+    let change = (poll, polls::version.eq(plus_one(polls::version)));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }

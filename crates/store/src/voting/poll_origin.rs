@@ -4,9 +4,8 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::base::schema::poll_origins;
 use crate::ids::{NamedListId, PollId};
-use crate::{Connection, Result, column_enum, load_where_in};
+use crate::{Connection, Result, column_enum, load_where_in, table};
 
 column_enum! {
     /// Why a poll follows an earlier one.
@@ -20,18 +19,22 @@ column_enum! {
     }
 }
 
-#[derive(Debug, Clone, Default, Queryable, Selectable)]
-#[diesel(table_name = poll_origins)]
-pub struct Origin {
-    pub convener: Convener,
-    /// The poll whose settings were copied.
-    pub previous_poll_id: Option<PollId>,
-    /// The role that published the poll, if it did so on behalf of the convener (代录).
-    pub relayed_by: Option<Enterer>,
-    /// The petition that the poll answers.
-    pub petition_id: Option<NamedListId>,
-    follows: Option<PollId>,
-    purpose: Option<Purpose>,
+table! {
+    #[derive(Debug, Clone, Default)]
+    pub struct Origin in poll_origins (poll_id) {
+        pub convener: Convener,
+        /// The poll whose settings were copied.
+        pub previous_poll_id: Option<PollId>,
+        /// The role that published the poll, if it did so on behalf of the convener (代录).
+        pub relayed_by: Option<Enterer>,
+        /// The petition that the poll answers.
+        pub petition_id: Option<NamedListId>,
+        follows: Option<PollId>,
+        purpose: Option<Purpose>,
+    }
+    other columns {
+        poll_id: PollId,
+    }
 }
 
 impl Origin {
@@ -49,7 +52,7 @@ impl Origin {
 /// The origins of those of the polls that have a row.
 pub fn list(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, Origin)>> {
     let rows = poll_origins::table.select((poll_origins::poll_id, Origin::as_select()));
-    Ok(load_where_in!(conn, rows, poll_origins::poll_id, polls))
+    load_where_in!(conn, rows, poll_origins::poll_id, polls)
 }
 
 /// The polls that follow `earlier` for this purpose, including cancelled ones.
@@ -61,7 +64,7 @@ pub fn list_sequels(
     let rows = poll_origins::table
         .filter(poll_origins::follows.eq(earlier))
         .filter(poll_origins::purpose.eq(purpose));
-    Ok(rows.order(poll_origins::poll_id).select(poll_origins::poll_id).load(conn)?)
+    rows.order(poll_origins::poll_id).select(poll_origins::poll_id).load(conn)
 }
 
 /// The origin of a poll. A poll without a row has the default.
@@ -69,23 +72,13 @@ pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Origin> {
     Ok(poll_origins::table
         .find(poll)
         .select(Origin::as_select())
-        .first(conn)
-        .optional()?
+        .first_optional(conn)?
         .unwrap_or_default())
 }
 
 /// Sets or replaces the origin. The caller must have locked or just created the poll.
 pub fn set(conn: &mut Connection, poll: &PollId, origin: &Origin) -> Result<()> {
-    diesel::delete(poll_origins::table.find(poll)).execute(conn)?;
-    let row = (
-        poll_origins::poll_id.eq(poll),
-        poll_origins::convener.eq(&origin.convener),
-        poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
-        poll_origins::relayed_by.eq(origin.relayed_by),
-        poll_origins::petition_id.eq(&origin.petition_id),
-        poll_origins::follows.eq(&origin.follows),
-        poll_origins::purpose.eq(origin.purpose),
-    );
-    diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::delete(poll_origins::table.find(poll)).run(conn)?;
+    let row = (poll_origins::poll_id.eq(poll), origin);
+    diesel::insert_into(poll_origins::table).values(row).run(conn)
 }

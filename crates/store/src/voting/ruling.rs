@@ -1,35 +1,33 @@
 //! Rulings on a poll's result, and proposals for them.
 
 use crate::base::prelude::*;
-use crate::base::schema::rulings;
 use crate::ids::PollId;
-use crate::{Connection, Result, column_enum};
+use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     pub enum RulingState { Proposed, Confirmed, Revoked, Withdrawn }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = rulings, treat_none_as_default_value = false)]
-pub struct RulingRow {
-    pub poll_id: PollId,
-    /// The ruling's number within its poll, from 1.
-    pub number: i64,
-    pub state: RulingState,
-    /// The ruling as JSON.
-    pub content: String,
+table! {
+    pub struct RulingRow in rulings (poll_id, number) {
+        pub poll_id: PollId,
+        /// The ruling's number within its poll, from 1.
+        pub number: i64,
+        pub state: RulingState,
+        /// The ruling as JSON.
+        pub content: String,
+    }
 }
 
 /// Stores a ruling, replacing its earlier version. The poll must be locked.
 pub fn save(conn: &mut Connection, row: &RulingRow) -> Result<()> {
-    diesel::delete(rulings::table.find((&row.poll_id, row.number))).execute(conn)?;
-    diesel::insert_into(rulings::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::delete(rulings::table.find((&row.poll_id, row.number))).run(conn)?;
+    diesel::insert_into(rulings::table).values(row).run(conn)
 }
 
 /// Counts a poll's rulings, including withdrawn proposals.
 pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    Ok(rulings::table.filter(rulings::poll_id.eq(poll)).count().get_result(conn)?)
+    rulings::table.filter(rulings::poll_id.eq(poll)).count().get_result(conn)
 }
 
 /// Lists a poll's rulings by number, without withdrawn proposals.
@@ -37,5 +35,5 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RulingRow>> {
     let rows = rulings::table
         .filter(rulings::poll_id.eq(poll))
         .filter(rulings::state.ne(RulingState::Withdrawn));
-    Ok(rows.order(rulings::number).select(RulingRow::as_select()).load(conn)?)
+    rows.order(rulings::number).load(conn)
 }

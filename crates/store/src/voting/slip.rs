@@ -1,9 +1,10 @@
 //! Slips (投票通知单) of polls.
 
 use crate::base::prelude::*;
-use crate::base::schema::{slip_printers, slips};
 use crate::ids::{AccountId, MessageId, PollId, SlipId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, insert_many, load_where_in};
+use crate::{
+    Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
+};
 
 column_enum! {
     /// Why a slip is replaced or voided.
@@ -19,32 +20,32 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slips, treat_none_as_default_value = false)]
-pub struct Slip {
-    /// UUIDv7.
-    pub id: SlipId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    /// Keyed digest of the serial.
-    pub digest: String,
-    /// The serial, encrypted.
-    pub serial: String,
-    /// The account that issued it.
-    pub issued_by: AccountId,
-    pub issued_at: Timestamp,
-    /// The account that voided it.
-    pub void_by: Option<AccountId>,
-    /// When it was voided.
-    pub void_at: Option<Timestamp>,
-    /// Why the slip was voided.
-    pub because: Option<VoidReason>,
-    /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip was
-    /// sent by SMS.
-    pub sent: Option<String>,
-    /// Id of the SMS that contains the serial.
-    pub message: Option<MessageId>,
+table! {
+    pub struct Slip in slips (id) {
+        /// UUIDv7.
+        pub id: SlipId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        /// Keyed digest of the serial.
+        pub digest: String,
+        /// The serial, encrypted.
+        pub serial: String,
+        /// The account that issued it.
+        pub issued_by: AccountId,
+        pub issued_at: Timestamp,
+        /// The account that voided it.
+        pub void_by: Option<AccountId>,
+        /// When it was voided.
+        pub void_at: Option<Timestamp>,
+        /// Why the slip was voided.
+        pub because: Option<VoidReason>,
+        /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip
+        /// was sent by SMS.
+        pub sent: Option<String>,
+        /// Id of the SMS that contains the serial.
+        pub message: Option<MessageId>,
+    }
 }
 
 /// A valid slip as it is loaded for lists. The encrypted serial is left out.
@@ -61,6 +62,13 @@ pub struct ValidSlip {
     pub message: Option<MessageId>,
 }
 
+diesel::table! {
+    slip_printers (poll_id, account_id) {
+        poll_id -> Text,
+        account_id -> Text,
+    }
+}
+
 pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
     insert_many!(conn, slips::table, slips);
     Ok(())
@@ -72,7 +80,7 @@ pub fn list_valid(conn: &mut Connection, poll: &PollId) -> Result<Vec<Slip>> {
         .filter(slips::poll_id.eq(poll))
         .filter(slips::void_at.is_null())
         .order(slips::number);
-    Ok(rows.select(Slip::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The valid slips of the voters with numbers in `from..=to`.
@@ -84,7 +92,7 @@ pub fn list_valid_in_range(
 ) -> Result<Vec<ValidSlip>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null());
     let rows = rows.filter(slips::number.ge(from)).filter(slips::number.le(to));
-    Ok(rows.select(ValidSlip::as_select()).load(conn)?)
+    rows.select(ValidSlip::as_select()).load(conn)
 }
 
 /// All slips of a voter, oldest first.
@@ -93,22 +101,18 @@ pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Resul
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
         .order(slips::id);
-    Ok(rows.select(Slip::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Slip>> {
     let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::digest.eq(digest));
-    Ok(row.select(Slip::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds a slip that was sent by SMS. `digest` is the digest of its serial, computed without the
 /// poll's id.
 pub fn by_sms_digest(conn: &mut Connection, digest: &str) -> Result<Option<Slip>> {
-    Ok(slips::table
-        .filter(slips::sent.eq(digest))
-        .select(Slip::as_select())
-        .first(conn)
-        .optional()?)
+    slips::table.filter(slips::sent.eq(digest)).first_optional(conn)
 }
 
 /// Returns the slip id and message id for each of a poll's slips that was sent by SMS, including
@@ -118,7 +122,7 @@ pub fn list_sent_by_sms(
     poll: &PollId,
 ) -> Result<Vec<(SlipId, Option<MessageId>)>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::sent.is_not_null());
-    Ok(rows.select((slips::id, slips::message)).load(conn)?)
+    rows.select((slips::id, slips::message)).load(conn)
 }
 
 /// Stores the id of the SMS in which a voter's valid slip was sent.
@@ -132,8 +136,7 @@ pub fn set_message_id(
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
         .filter(slips::void_at.is_null());
-    diesel::update(row).set(slips::message.eq(message)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(slips::message.eq(message)).run(conn)
 }
 
 /// Voids a voter's valid slip and returns it, if there is one.
@@ -151,7 +154,7 @@ pub fn void(
         .filter(slips::void_at.is_null());
     let change = (slips::void_by.eq(account), slips::void_at.eq(now), slips::because.eq(reason));
     let update = diesel::update(row).set(change).returning(slips::all_columns);
-    Ok(update.get_result(conn).optional()?)
+    update.get_optional(conn)
 }
 
 /// Takes slip ids and returns those of the slips that are void.
@@ -159,7 +162,7 @@ pub fn voided_ids(conn: &mut Connection, ids: &[&SlipId]) -> Result<Vec<SlipId>>
     let rows = slips::table
         .filter(slips::id.eq_any(ids.iter().copied()))
         .filter(slips::void_at.is_not_null());
-    Ok(rows.select(slips::id).load(conn)?)
+    rows.select(slips::id).load(conn)
 }
 
 pub fn has_exported_credentials(
@@ -167,14 +170,13 @@ pub fn has_exported_credentials(
     poll: &PollId,
     account: &AccountId,
 ) -> Result<bool> {
-    Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account))))
-        .get_result(conn)?)
+    diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account)))).get_result(conn)
 }
 
 /// Lists the accounts that have exported a poll's credentials.
 pub fn list_exporters(conn: &mut Connection, poll: &PollId) -> Result<Vec<AccountId>> {
     let rows = slip_printers::table.filter(slip_printers::poll_id.eq(poll));
-    Ok(rows.select(slip_printers::account_id).load(conn)?)
+    rows.select(slip_printers::account_id).load(conn)
 }
 
 /// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if
@@ -185,8 +187,7 @@ pub fn record_credential_export(
     account: &AccountId,
 ) -> Result<()> {
     let row = (slip_printers::poll_id.eq(poll), slip_printers::account_id.eq(account));
-    diesel::insert_into(slip_printers::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_printers::table).values(row).run(conn)
 }
 
 /// All slips, valid or void, of the voters with numbers in `from..=to`.
@@ -200,16 +201,13 @@ pub fn list_in_range(
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.ge(from))
         .filter(slips::number.le(to));
-    Ok(rows.select(Slip::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// The valid and void slips of the voters with these numbers, in no order.
 pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Slip>> {
-    let mut all = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows = slips::table.filter(slips::poll_id.eq(poll)).select(Slip::as_select());
-        let found: Vec<Slip> = load_where_in!(conn, rows, slips::number, numbers);
-        all.extend(found);
-    }
-    Ok(all)
+    load_in_batches(numbers, |numbers| {
+        let rows = slips::table.filter(slips::poll_id.eq(poll));
+        load_where_in!(conn, rows, slips::number, numbers)
+    })
 }

@@ -2,9 +2,12 @@
 //! ([`crate::base::guards`]).
 
 use crate::base::prelude::*;
-use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::voting::paper::papers;
+use crate::voting::slip::slips;
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
+
+diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 
 /// An SQL condition that is true if `slip` has an unretracted delivery. It is a macro so that it
 /// works in `concat!`.
@@ -46,55 +49,53 @@ column_enum! {
     }
 }
 
-/// A record that a slip was delivered.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slip_deliveries, treat_none_as_default_value = false)]
-pub struct Delivery {
-    /// UUIDv7.
-    pub id: DeliveryId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    pub slip_id: SlipId,
-    /// How the slip was delivered.
-    pub how: DeliveryMethod,
-    /// The account that delivered it.
-    pub handed_by: AccountId,
-    /// When it was handed out.
-    pub handed_at: Timestamp,
-    /// The account that recorded it.
-    pub recorded_by: AccountId,
-    pub recorded_at: Timestamp,
+table! {
+    /// A record that a slip was delivered.
+    pub struct Delivery in slip_deliveries (id) {
+        /// UUIDv7.
+        pub id: DeliveryId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        pub slip_id: SlipId,
+        /// How the slip was delivered.
+        pub how: DeliveryMethod,
+        /// The account that delivered it.
+        pub handed_by: AccountId,
+        /// When it was handed out.
+        pub handed_at: Timestamp,
+        /// The account that recorded it.
+        pub recorded_by: AccountId,
+        pub recorded_at: Timestamp,
+    }
 }
 
-/// A row that marks a delivery record as wrong.
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = slip_deliveries_taken_back, treat_none_as_default_value = false)]
-pub struct Retraction {
-    /// Id of the delivery record that is retracted.
-    pub delivery_id: DeliveryId,
-    pub poll_id: PollId,
-    /// Why the delivery record is wrong.
-    pub because: CorrectionReason,
-    /// The account that recorded it.
-    pub recorded_by: AccountId,
-    pub recorded_at: Timestamp,
+table! {
+    /// A row that marks a delivery record as wrong.
+    pub struct Retraction in slip_deliveries_taken_back (delivery_id) {
+        /// Id of the delivery record that is retracted.
+        pub delivery_id: DeliveryId,
+        pub poll_id: PollId,
+        /// Why the delivery record is wrong.
+        pub because: CorrectionReason,
+        /// The account that recorded it.
+        pub recorded_by: AccountId,
+        pub recorded_at: Timestamp,
+    }
 }
 
 pub fn add(conn: &mut Connection, delivery: &Delivery) -> Result<()> {
-    diesel::insert_into(slip_deliveries::table).values(delivery).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_deliveries::table).values(delivery).run(conn)
 }
 
 /// Marks a delivery record as wrong. Returns `StoreError::Duplicate` if it is already marked.
 pub fn retract(conn: &mut Connection, retraction: &Retraction) -> Result<()> {
-    diesel::insert_into(slip_deliveries_taken_back::table).values(retraction).execute(conn)?;
-    Ok(())
+    diesel::insert_into(slip_deliveries_taken_back::table).values(retraction).run(conn)
 }
 
 pub fn by_id(conn: &mut Connection, poll: &PollId, id: &DeliveryId) -> Result<Option<Delivery>> {
     let row = slip_deliveries::table.find(id).filter(slip_deliveries::poll_id.eq(poll));
-    Ok(row.select(Delivery::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// All delivery records of a voter, for any slip, including those marked as wrong.
@@ -102,7 +103,7 @@ pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Resul
     let rows = slip_deliveries::table
         .filter(slip_deliveries::poll_id.eq(poll))
         .filter(slip_deliveries::number.eq(number));
-    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+    rows.order(slip_deliveries::id).load(conn)
 }
 
 /// The delivery records of the voters with numbers in `from..=to`, oldest first.
@@ -114,18 +115,16 @@ pub fn list_in_range(
 ) -> Result<Vec<Delivery>> {
     let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
     let rows = rows.filter(slip_deliveries::number.ge(from)).filter(slip_deliveries::number.le(to));
-    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+    rows.order(slip_deliveries::id).load(conn)
 }
 
 /// The retractions of the deliveries with these ids.
 pub fn retractions(conn: &mut Connection, ids: &[&DeliveryId]) -> Result<Vec<Retraction>> {
-    let mut retractions = Vec::new();
-    for ids in ids.chunks(BATCH_SIZE) {
+    load_in_batches(ids, |ids| {
         let rows = slip_deliveries_taken_back::table;
         let rows = rows.filter(slip_deliveries_taken_back::delivery_id.eq_any(ids.iter().copied()));
-        retractions.extend(rows.select(Retraction::as_select()).load(conn)?);
-    }
-    Ok(retractions)
+        rows.load(conn)
+    })
 }
 
 /// Whether slips have been made for a poll.
@@ -133,8 +132,7 @@ pub fn has_slips(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     Ok(slips::table
         .filter(slips::poll_id.eq(poll))
         .select(slips::id)
-        .first::<String>(conn)
-        .optional()?
+        .first_optional::<String>(conn)?
         .is_some())
 }
 
@@ -161,13 +159,8 @@ pub fn list_by_voters(
     poll: &PollId,
     numbers: &[i64],
 ) -> Result<Vec<Delivery>> {
-    let mut all = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows = slip_deliveries::table
-            .filter(slip_deliveries::poll_id.eq(poll))
-            .select(Delivery::as_select());
-        let found: Vec<Delivery> = load_where_in!(conn, rows, slip_deliveries::number, numbers);
-        all.extend(found);
-    }
-    Ok(all)
+    load_in_batches(numbers, |numbers| {
+        let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
+        load_where_in!(conn, rows, slip_deliveries::number, numbers)
+    })
 }

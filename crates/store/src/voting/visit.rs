@@ -1,10 +1,9 @@
 //! Home visits, their photos, and the rule for which deliveries need a photo.
 
 use crate::base::prelude::*;
-use crate::base::schema::{door_photos, door_visits, photo_rules};
 use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::voting::slip_delivery::DeliveryMethod;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, load_where_in};
+use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
 
 column_enum! {
     /// The outcome of a visit.
@@ -60,54 +59,70 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = door_visits, treat_none_as_default_value = false)]
-pub struct Visit {
-    /// A random id that is generated on the visitor's phone.
-    pub id: VisitId,
-    pub poll_id: PollId,
-    /// The voter's number.
-    pub number: i64,
-    /// Position among the visits to this voter, in the order in which the service received them.
-    pub place: i64,
-    /// The result of the visit.
-    pub outcome: Outcome,
-    /// The slip that was handed over.
-    pub slip_id: Option<SlipId>,
-    /// Id of the delivery record that this visit created; `None` if the slip already had one.
-    pub delivery_id: Option<DeliveryId>,
-    /// The person who received the slip. The value is encrypted.
-    pub recipient: Option<String>,
-    /// Whether the visit has a photo.
-    pub has_photo: bool,
-    /// When the owner expects the next visit.
-    pub come_back_at: Option<Timestamp>,
-    /// The visitor's account.
-    pub visited_by: AccountId,
-    /// When it took place.
-    pub visited_at: Timestamp,
-    /// When the service received the record of the visit.
-    pub recorded_at: Timestamp,
-    /// When the record of the visit was withdrawn because it was wrong.
-    pub withdrawn_at: Option<Timestamp>,
+table! {
+    pub struct Visit in door_visits (id) {
+        /// A random id that is generated on the visitor's phone.
+        pub id: VisitId,
+        pub poll_id: PollId,
+        /// The voter's number.
+        pub number: i64,
+        /// Position among the visits to this voter, in the order in which the service received
+        /// them.
+        pub place: i64,
+        /// The result of the visit.
+        pub outcome: Outcome,
+        /// The slip that was handed over.
+        pub slip_id: Option<SlipId>,
+        /// Id of the delivery record that this visit created; `None` if the slip already had one.
+        pub delivery_id: Option<DeliveryId>,
+        /// The person who received the slip. The value is encrypted.
+        pub recipient: Option<String>,
+        /// Whether the visit has a photo.
+        pub has_photo: bool,
+        /// When the owner expects the next visit.
+        pub come_back_at: Option<Timestamp>,
+        /// The visitor's account.
+        pub visited_by: AccountId,
+        /// When it took place.
+        pub visited_at: Timestamp,
+        /// When the service received the record of the visit.
+        pub recorded_at: Timestamp,
+        /// When the record of the visit was withdrawn because it was wrong.
+        pub withdrawn_at: Option<Timestamp>,
+    }
+}
+
+diesel::table! {
+    door_photos (id) {
+        id -> Text,
+        poll_id -> Text,
+        sealed -> Text,
+    }
+}
+
+diesel::table! {
+    photo_rules (poll_id) {
+        poll_id -> Text,
+        demand -> Text,
+    }
 }
 
 pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<()> {
-    diesel::insert_into(door_visits::table).values(visit).execute(conn)?;
+    diesel::insert_into(door_visits::table).values(visit).run(conn)?;
     if let Some(photo) = photo {
         let row = (
             door_photos::id.eq(&visit.id),
             door_photos::poll_id.eq(&visit.poll_id),
             door_photos::sealed.eq(photo),
         );
-        diesel::insert_into(door_photos::table).values(row).execute(conn)?;
+        diesel::insert_into(door_photos::table).values(row).run(conn)?;
     }
     Ok(())
 }
 
 /// Finds a visit by id, without filtering by poll.
 pub fn by_id(conn: &mut Connection, id: &VisitId) -> Result<Option<Visit>> {
-    Ok(door_visits::table.find(id).select(Visit::as_select()).first(conn).optional()?)
+    door_visits::table.find(id).first_optional(conn)
 }
 
 /// The visits to the voters with numbers in `from..=to`, oldest first.
@@ -119,10 +134,7 @@ pub fn list_in_range(
 ) -> Result<Vec<Visit>> {
     let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
     let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
-    Ok(rows
-        .order((door_visits::visited_at, door_visits::place))
-        .select(Visit::as_select())
-        .load(conn)?)
+    rows.order((door_visits::visited_at, door_visits::place)).load(conn)
 }
 
 /// The visits with one of these outcomes, oldest first, without withdrawn ones.
@@ -137,50 +149,39 @@ pub fn list_by_outcomes(
     let rows = rows
         .filter(door_visits::outcome.eq_any(outcomes))
         .order((door_visits::visited_at, door_visits::place));
-    Ok(rows.select(Visit::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 /// Marks the record of a visit as wrong.
 pub fn withdraw(conn: &mut Connection, id: &VisitId, now: Timestamp) -> Result<()> {
-    diesel::update(door_visits::table.find(id))
-        .set(door_visits::withdrawn_at.eq(now))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(door_visits::table.find(id)).set(door_visits::withdrawn_at.eq(now)).run(conn)
 }
 
 /// Links a visit to the record of its delivery.
 pub fn link_delivery(conn: &mut Connection, id: &VisitId, delivery: &DeliveryId) -> Result<()> {
-    diesel::update(door_visits::table.find(id))
-        .set(door_visits::delivery_id.eq(delivery))
-        .execute(conn)?;
-    Ok(())
+    diesel::update(door_visits::table.find(id)).set(door_visits::delivery_id.eq(delivery)).run(conn)
 }
 
 pub fn photo(conn: &mut Connection, id: &VisitId) -> Result<Option<String>> {
-    Ok(door_photos::table.find(id).select(door_photos::sealed).first(conn).optional()?)
+    door_photos::table.find(id).select(door_photos::sealed).first_optional(conn)
 }
 
 /// Returns the rule that says which of the poll's deliveries need a photo, if one was set.
 pub fn photo_rule(conn: &mut Connection, poll: &PollId) -> Result<Option<PhotoRule>> {
-    Ok(photo_rules::table.find(poll).select(photo_rules::demand).first(conn).optional()?)
+    photo_rules::table.find(poll).select(photo_rules::demand).first_optional(conn)
 }
 
 /// Sets a poll's photo rule. The caller must have locked the poll.
 pub fn set_photo_rule(conn: &mut Connection, poll: &PollId, rule: PhotoRule) -> Result<()> {
-    diesel::delete(photo_rules::table.find(poll)).execute(conn)?;
+    diesel::delete(photo_rules::table.find(poll)).run(conn)?;
     let row = (photo_rules::poll_id.eq(poll), photo_rules::demand.eq(rule));
-    diesel::insert_into(photo_rules::table).values(row).execute(conn)?;
-    Ok(())
+    diesel::insert_into(photo_rules::table).values(row).run(conn)
 }
 
 /// The visits of the voters with these numbers, in no order.
 pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Visit>> {
-    let mut all = Vec::new();
-    for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows =
-            door_visits::table.filter(door_visits::poll_id.eq(poll)).select(Visit::as_select());
-        let found: Vec<Visit> = load_where_in!(conn, rows, door_visits::number, numbers);
-        all.extend(found);
-    }
-    Ok(all)
+    load_in_batches(numbers, |numbers| {
+        let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
+        load_where_in!(conn, rows, door_visits::number, numbers)
+    })
 }

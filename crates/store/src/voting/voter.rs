@@ -8,64 +8,65 @@ use yepiao_election::roll::UnitAddress;
 
 use crate::StoreError;
 use crate::base::prelude::*;
-use crate::base::schema::{poll_voters, slips, voter_lists};
 use crate::ids::{AccountId, Entity, PollId, RollId, VoterId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in};
+use crate::voting::slip::slips;
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in, table};
 
-/// The frozen voter list of a poll.
-#[derive(Debug, Queryable, Selectable, Insertable)]
-#[diesel(table_name = voter_lists, treat_none_as_default_value = false)]
-pub struct VoterList {
-    pub poll_id: PollId,
-    pub roll_version_id: RollId,
-    pub made_by: Maker,
-    /// The reason that staff gave for letting the service, instead of a credential authority,
-    /// generate the credentials. It is empty if they gave none, because the table allows `NULL`
-    /// only for an authority.
-    pub because: Option<String>,
-    /// The account that froze the voter list.
-    pub frozen_by: AccountId,
-    pub frozen_at: Timestamp,
-    /// Number of voters.
-    pub people: i64,
-    /// Total area of the voters, in 0.01 m².
-    pub area: i64,
-    /// Whether all of its voters are written. Until then the list is hidden.
-    pub complete: bool,
-    /// The number of voters whose phone number was set or changed by staff shortly before the list
-    /// was frozen.
-    pub changed_phones: i64,
+table! {
+    /// The frozen voter list of a poll.
+    #[derive(Debug)]
+    pub struct VoterList in voter_lists (poll_id) {
+        pub poll_id: PollId,
+        pub roll_version_id: RollId,
+        pub made_by: Maker,
+        /// The reason that staff gave for letting the service, instead of a credential authority,
+        /// generate the credentials. It is empty if they gave none, because the table allows `NULL`
+        /// only for an authority.
+        pub because: Option<String>,
+        /// The account that froze the voter list.
+        pub frozen_by: AccountId,
+        pub frozen_at: Timestamp,
+        /// Number of voters.
+        pub people: i64,
+        /// Total area of the voters, in 0.01 m².
+        pub area: i64,
+        /// Whether all of its voters are written. Until then the list is hidden.
+        pub complete: bool,
+        /// The number of voters whose phone number was set or changed by staff shortly before the
+        /// list was frozen.
+        pub changed_phones: i64,
+    }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = poll_voters, treat_none_as_default_value = false)]
-pub struct Voter {
-    /// UUIDv7.
-    pub id: VoterId,
-    pub poll_id: PollId,
-    /// The voter's number on the masked roll.
-    pub number: i64,
-    /// Area in 0.01 m².
-    pub area: i64,
-    /// The building to which the slip is delivered.
-    pub building: String,
-    /// The stairwell to which the slip is delivered.
-    pub stair: String,
-    /// The room to which the slip is delivered.
-    pub room: String,
-    /// The masked name, such as `王**`.
-    pub masked_name: String,
-    /// JSON array of the lookup keys that identify the voter's right holders.
-    pub holders: String,
-    /// The public credential.
-    pub point: Option<String>,
-    /// The encrypted private credential.
-    pub credential: Option<String>,
-    /// The encrypted phone number, as it was when the voter list was frozen.
-    pub phone: Option<String>,
-    /// JSON array of the addresses of the voter's other units. It lists only units whose area is
-    /// counted.
-    pub other_units: String,
+table! {
+    pub struct Voter in poll_voters (id) {
+        /// UUIDv7.
+        pub id: VoterId,
+        pub poll_id: PollId,
+        /// The voter's number on the masked roll.
+        pub number: i64,
+        /// Area in 0.01 m².
+        pub area: i64,
+        /// The building to which the slip is delivered.
+        pub building: String,
+        /// The stairwell to which the slip is delivered.
+        pub stair: String,
+        /// The room to which the slip is delivered.
+        pub room: String,
+        /// The masked name, such as `王**`.
+        pub masked_name: String,
+        /// JSON array of the lookup keys that identify the voter's right holders.
+        pub holders: String,
+        /// The public credential.
+        pub point: Option<String>,
+        /// The encrypted private credential.
+        pub credential: Option<String>,
+        /// The encrypted phone number, as it was when the voter list was frozen.
+        pub phone: Option<String>,
+        /// JSON array of the addresses of the voter's other units. It lists only units whose area
+        /// is counted.
+        pub other_units: String,
+    }
 }
 
 /// A voter without the encrypted columns, for lists and counts of the whole poll.
@@ -102,14 +103,13 @@ pub struct VoterAddresses {
 
 /// Creates the voter list of a poll. Returns `StoreError::Duplicate` if the poll already has one.
 pub fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
-    diesel::insert_into(voter_lists::table).values(list).execute(conn)?;
-    Ok(())
+    diesel::insert_into(voter_lists::table).values(list).run(conn)
 }
 
 /// Finds the voter list of a poll, if it is complete.
 pub fn find_voter_list(conn: &mut Connection, poll: &PollId) -> Result<Option<VoterList>> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete);
-    Ok(row.select(VoterList::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Like [`find_voter_list`], for a poll that must have a list.
@@ -120,7 +120,7 @@ pub fn get_voter_list(conn: &mut Connection, poll: &PollId) -> Result<VoterList>
 /// Whether the voters of a poll are being written.
 pub fn is_being_written(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
-    Ok(diesel::select(diesel::dsl::exists(row)).get_result(conn)?)
+    diesel::select(diesel::dsl::exists(row)).get_result(conn)
 }
 
 /// Records that a list is still being written. Returns false if the list no longer exists.
@@ -141,7 +141,7 @@ pub fn find_abandoned_list(conn: &mut Connection, since: Timestamp) -> Result<Op
     let rows = voter_lists::table
         .filter(voter_lists::complete.eq(false))
         .filter(voter_lists::frozen_at.lt(since));
-    Ok(rows.select(voter_lists::poll_id).first(conn).optional()?)
+    rows.select(voter_lists::poll_id).first_optional(conn)
 }
 
 /// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left,
@@ -154,17 +154,16 @@ pub fn delete_abandoned_batch(conn: &mut Connection, poll: &PollId, limit: i64) 
     let numbers: Vec<i64> = rows.select(poll_voters::number).load(conn)?;
     let Some(last) = numbers.last() else {
         diesel::delete(voter_lists::table.find(poll).filter(voter_lists::complete.eq(false)))
-            .execute(conn)?;
+            .run(conn)?;
         return Ok(());
     };
 
     diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last)))
-        .execute(conn)?;
+        .run(conn)?;
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.le(last));
-    diesel::delete(voters).execute(conn)?;
-    Ok(())
+    diesel::delete(voters).run(conn)
 }
 
 pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
@@ -175,7 +174,7 @@ pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
 /// All voters of a poll, in the order of the roll.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Voter>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number);
-    Ok(rows.select(Voter::as_select()).load(conn)?)
+    rows.load(conn)
 }
 
 pub fn list_by_stairwell(
@@ -187,21 +186,21 @@ pub fn list_by_stairwell(
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq(building));
-    Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
+    rows.filter(poll_voters::stair.eq(stair)).load(conn)
 }
 
 /// Like [`list_addresses`], for the voters with several flats.
 pub fn list_shared_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let rows = rows.filter(poll_voters::other_units.ne("[]"));
-    Ok(rows.select(VoterAddresses::as_select()).load(conn)?)
+    rows.select(VoterAddresses::as_select()).load(conn)
 }
 
 pub fn list_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
-    Ok(poll_voters::table
+    poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .select(VoterAddresses::as_select())
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Public credential and area of every voter, without the other columns, which are much larger.
@@ -210,7 +209,7 @@ pub fn credentials_and_areas(
     poll: &PollId,
 ) -> Result<Vec<(Option<String>, i64)>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    Ok(rows.select((poll_voters::point, poll_voters::area)).load(conn)?)
+    rows.select((poll_voters::point, poll_voters::area)).load(conn)
 }
 
 /// Returns the public credential and the voter number of every voter who has a credential.
@@ -218,7 +217,7 @@ pub fn credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, 
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::point.is_not_null());
-    Ok(rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)?)
+    rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)
 }
 
 /// The area (0.01 m²) of the voter with this public credential.
@@ -226,7 +225,7 @@ pub fn area(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Op
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::point.eq(credential));
-    Ok(rows.select(poll_voters::area).first(conn).optional()?)
+    rows.select(poll_voters::area).first_optional(conn)
 }
 
 /// Returns a page of voters with a number greater than `after`, in the order of the roll.
@@ -239,7 +238,7 @@ pub fn summaries(
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.gt(after));
-    Ok(rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)?)
+    rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)
 }
 
 /// Like [`summaries`], for some buildings and perhaps one of their stairwells.
@@ -258,17 +257,17 @@ pub fn summaries_in(
         .order(poll_voters::number)
         .limit(limit)
         .select(VoterSummary::as_select());
-    Ok(match stair {
-        Some(stair) => rows.filter(poll_voters::stair.eq(stair)).load(conn)?,
-        None => rows.load(conn)?,
-    })
+    match stair {
+        Some(stair) => rows.filter(poll_voters::stair.eq(stair)).load(conn),
+        None => rows.load(conn),
+    }
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Voter>> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
-    Ok(row.select(Voter::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Like [`by_number`], for a number that another row refers to.
@@ -283,8 +282,8 @@ pub fn by_credentials(
     poll: &PollId,
     credentials: &[String],
 ) -> Result<Vec<Voter>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(Voter::as_select());
-    Ok(load_where_in!(conn, rows, poll_voters::point, credentials))
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    load_where_in!(conn, rows, poll_voters::point, credentials)
 }
 
 /// Returns the number of all voters and the number of voters without a credential.
@@ -297,8 +296,7 @@ pub fn count(conn: &mut Connection, poll: &PollId) -> Result<(i64, i64)> {
 /// Deletes all public credentials of a poll. Called before new ones are imported.
 pub fn clear_credentials(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    diesel::update(rows).set(poll_voters::point.eq(None::<String>)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(poll_voters::point.eq(None::<String>)).run(conn)
 }
 
 /// Sets a voter's public credential. Returns whether the voter exists.
@@ -317,8 +315,7 @@ pub fn erase_secrets(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let change =
         (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
-    diesel::update(rows).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(change).run(conn)
 }
 
 pub fn set_masked_name(
@@ -330,8 +327,7 @@ pub fn set_masked_name(
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
-    diesel::update(row).set(poll_voters::masked_name.eq(name)).execute(conn)?;
-    Ok(())
+    diesel::update(row).set(poll_voters::masked_name.eq(name)).run(conn)
 }
 
 /// Finds the number of the voter whose slip is delivered to this address.
@@ -345,7 +341,7 @@ pub fn find_number(
         .filter(poll_voters::building.eq(&unit.building))
         .filter(poll_voters::stair.eq(&unit.stair))
         .filter(poll_voters::room.eq(&unit.room));
-    Ok(row.select(poll_voters::number).first(conn).optional()?)
+    row.select(poll_voters::number).first_optional(conn)
 }
 
 /// Like [`find_number`], for many units. The result may include some of their neighbours.

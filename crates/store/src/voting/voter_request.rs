@@ -5,11 +5,11 @@ use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{poll_voters, polls, voter_requests};
 use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
+use crate::voting::poll::ids_in_phases;
 use crate::voting::slip_delivery::is_delivered_sql;
-use crate::voting::voter::VoterSummary;
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::voting::voter::{VoterSummary, poll_voters};
+use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a voter asks for.
@@ -21,34 +21,35 @@ column_enum! {
     }
 }
 
-#[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = voter_requests, treat_none_as_default_value = false)]
-pub struct VoterRequest {
-    /// UUIDv7.
-    pub id: VoterRequestId,
-    pub poll_id: PollId,
-    pub number: i64,
-    pub wants: RequestKind,
-    /// Whether the voter used their slip to make the request.
-    pub with_slip: bool,
-    /// Unused, because closing a request on a vote would reveal who voted. It is written as false,
-    /// since the column is `NOT NULL` without a default.
-    pub ends_with_vote: bool,
-    /// When the voter first made the request.
-    pub asked_at: Timestamp,
-    /// When it was fulfilled or marked as done.
-    pub ended_at: Option<Timestamp>,
-    /// Callback numbers left by absent owners, as encrypted JSON.
-    pub callbacks: Option<String>,
-    /// Whether the request came only from owners who are away.
-    pub is_remote: bool,
+table! {
+    pub struct VoterRequest in voter_requests (id) {
+        /// UUIDv7.
+        pub id: VoterRequestId,
+        pub poll_id: PollId,
+        pub number: i64,
+        pub wants: RequestKind,
+        /// Whether the voter used their slip to make the request.
+        pub with_slip: bool,
+        /// Unused, because closing a request on a vote would reveal who voted. It is written as
+        /// false, since the column is `NOT NULL` without a default.
+        pub ends_with_vote: bool,
+        /// When the voter first made the request.
+        pub asked_at: Timestamp,
+        /// When it was fulfilled or marked as done.
+        pub ended_at: Option<Timestamp>,
+        /// Callback numbers left by absent owners, as encrypted JSON.
+        pub callbacks: Option<String>,
+        /// Whether the request came only from owners who are away.
+        pub is_remote: bool,
+    }
 }
+
+diesel::allow_tables_to_appear_in_same_query!(voter_requests, poll_voters);
 
 /// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of
 /// this kind.
 pub fn add(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
-    diesel::insert_into(voter_requests::table).values(request).execute(conn)?;
-    Ok(())
+    diesel::insert_into(voter_requests::table).values(request).run(conn)
 }
 
 pub fn by_id(
@@ -57,7 +58,7 @@ pub fn by_id(
     id: &VoterRequestId,
 ) -> Result<Option<VoterRequest>> {
     let row = voter_requests::table.find(id).filter(voter_requests::poll_id.eq(poll));
-    Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Finds a voter's open request of this kind.
@@ -72,7 +73,7 @@ pub fn find_open_request(
         .filter(voter_requests::number.eq(number));
     let row =
         rows.filter(voter_requests::wants.eq(kind)).filter(voter_requests::ended_at.is_null());
-    Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
+    row.first_optional(conn)
 }
 
 /// Updates an open request when the voter repeats it.
@@ -82,8 +83,7 @@ pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
         voter_requests::callbacks.eq(request.callbacks.as_deref()),
         voter_requests::is_remote.eq(request.is_remote),
     );
-    diesel::update(voter_requests::table.find(&request.id)).set(change).execute(conn)?;
-    Ok(())
+    diesel::update(voter_requests::table.find(&request.id)).set(change).run(conn)
 }
 
 /// Closes a request, or reopens it if `ended_at` is `None`.
@@ -94,14 +94,12 @@ pub fn set_end(
 ) -> Result<()> {
     diesel::update(voter_requests::table.find(id))
         .set(voter_requests::ended_at.eq(ended_at))
-        .execute(conn)?;
-    Ok(())
+        .run(conn)
 }
 
 pub fn erase_callbacks(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
-    diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).execute(conn)?;
-    Ok(())
+    diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).run(conn)
 }
 
 /// The requests of the voters with numbers in `from..=to`, oldest first.
@@ -113,10 +111,7 @@ pub fn list_in_range(
 ) -> Result<Vec<VoterRequest>> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
     let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));
-    Ok(rows
-        .order((voter_requests::asked_at, voter_requests::id))
-        .select(VoterRequest::as_select())
-        .load(conn)?)
+    rows.order((voter_requests::asked_at, voter_requests::id)).load(conn)
 }
 
 /// The ids of a community's polls that are in one of these states.
@@ -125,9 +120,7 @@ pub fn list_polls(
     community: &CommunityId,
     states: &[Phase],
 ) -> Result<Vec<PollId>> {
-    let rows =
-        polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
-    Ok(rows.select(polls::id).load(conn)?)
+    ids_in_phases(conn, community, states)
 }
 
 /// Returns the number and holders of each voter who has a request and matches `holder`. Only voters
@@ -144,7 +137,14 @@ pub fn list_requesters(
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq_any(numbers));
     let rows = rows.filter(poll_voters::holders.like(format!("%{holder}%")));
-    Ok(rows.select((poll_voters::number, poll_voters::holders)).load(conn)?)
+    rows.select((poll_voters::number, poll_voters::holders)).load(conn)
+}
+
+#[diesel::dsl::auto_type]
+fn join_voters() -> _ {
+    let same_poll = poll_voters::poll_id.eq(voter_requests::poll_id);
+    let same_voter = same_poll.and(poll_voters::number.eq(voter_requests::number));
+    voter_requests::table.inner_join(poll_voters::table.on(same_voter))
 }
 
 /// The requests of a poll that have not ended, with their voters, oldest first.
@@ -152,16 +152,12 @@ pub fn list_open_requests(
     conn: &mut Connection,
     poll: &PollId,
 ) -> Result<Vec<(VoterRequest, VoterSummary)>> {
-    let same_voter = poll_voters::poll_id
-        .eq(voter_requests::poll_id)
-        .and(poll_voters::number.eq(voter_requests::number));
-    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
-    let rows =
-        rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
-    Ok(rows
-        .order(voter_requests::id)
+    let rows = join_voters()
+        .filter(voter_requests::poll_id.eq(poll))
+        .filter(voter_requests::ended_at.is_null());
+    rows.order(voter_requests::id)
         .select((VoterRequest::as_select(), VoterSummary::as_select()))
-        .load(conn)?)
+        .load(conn)
 }
 
 /// Matches a voter's latest slip request if its replacement slip was printed but not yet delivered.
@@ -184,13 +180,9 @@ pub fn list_awaiting_delivery(
     conn: &mut Connection,
     poll: &PollId,
 ) -> Result<Vec<(VoterRequest, String)>> {
-    let same_voter = poll_voters::poll_id
-        .eq(voter_requests::poll_id)
-        .and(poll_voters::number.eq(voter_requests::number));
-    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
-    let rows = rows
+    let rows = join_voters()
         .filter(voter_requests::poll_id.eq(poll))
         .filter(voter_requests::wants.eq(RequestKind::Slip));
     let rows = rows.filter(sql::<Bool>(AWAITS_DELIVERY_SQL)).order(voter_requests::asked_at);
-    Ok(rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)?)
+    rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)
 }
