@@ -33,9 +33,11 @@ export const bracketed = ({ zh, en }: Bilingual): Bilingual => bilingual(`（${z
 export const listed = (all: readonly Bilingual[]): Bilingual =>
   bilingual(all.map(({ zh }) => zh).join('、'), all.map(({ en }) => en).join(', '));
 
+const inBoth = (text: Bilingual | string): Bilingual => (typeof text === 'string' ? bilingual(text, text) : text);
+
 /** Formats a label and a value, such as `Teller: 王小明`. */
-export const labelled = (label: Bilingual, value: Bilingual | string): Bilingual =>
-  at(label.zh, label.en, typeof value === 'string' ? bilingual(value, value) : value);
+export const labelled = (label: Bilingual | string, value: Bilingual | string): Bilingual =>
+  at(inBoth(label).zh, inBoth(label).en, inBoth(value));
 
 export const ROLES: Readonly<Record<Grant, Bilingual>> = {
   chair: withTitles(({ chair }) => chair),

@@ -27,15 +27,7 @@ import ReviewCard from './ReviewCard.vue';
 import StatusBar from './StatusBar.vue';
 import { describeDeadline, TEXTS } from './words.ts';
 
-const {
-  community,
-  poll,
-  nomination = undefined,
-} = defineProps<{
-  community: string;
-  poll: string;
-  nomination?: string;
-}>();
+const { community, poll, nomination } = defineProps<{ community: string; poll: string; nomination?: string }>();
 const place = { community, poll };
 const route = useRoute();
 const router = useRouter();

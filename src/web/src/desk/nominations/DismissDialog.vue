@@ -7,11 +7,10 @@ import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import type { NominationPath } from './requests.ts';
+import type { OpenNomination } from './nominations.ts';
 import { TEXTS } from './words.ts';
 
-const { path, version } = defineProps<{ path: NominationPath; version: string; name: string }>();
-defineEmits<{ close: []; done: []; stale: [] }>();
+const { path, version } = defineProps<OpenNomination>();
 
 const reason = ref<string>('');
 
@@ -26,16 +25,14 @@ async function dismiss(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ wrong, problem }"
-    :heading="t(labelled(TEXTS.dismiss, name))"
+    :heading="t(labelled(TEXTS.dismiss, nominee.form.name))"
     :hint="t(TEXTS.dismissWhen)"
     :submit="dismiss"
     :button="t(TEXTS.dismiss)"
     danger
     custom-problem
-    @done="$emit('done')"
-    @close="$emit('close')"
   >
     <TextField v-model="reason" :label="t(TEXTS.dismissReason)" :hint="t(TEXTS.dismissHint)" :wrong="wrong['reason']" />
-    <ChangeProblem :problem="problem" @stale="$emit('stale')" />
+    <ChangeProblem :problem="problem" @stale="reload" />
   </FormDialog>
 </template>

@@ -2,7 +2,6 @@
 /** Explains why a nomination cannot go on the ballot, and lets the chair resolve it. */
 import { reactive, ref } from 'vue';
 import TextField from '../../base/parts/TextField.vue';
-import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
@@ -10,23 +9,13 @@ import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import { TEXTS as FORM } from './form-words.ts';
-import { candidatesPath, isReviewPeriod, isStrikePeriod } from './nominations.ts';
+import { candidatesPath, isReviewPeriod, isStrikePeriod, type OpenNomination } from './nominations.ts';
 import RemoveDialog from './RemoveDialog.vue';
-import type { NominationPath } from './requests.ts';
 import { DOUBTS, REMOVAL_ACTIONS, TEXTS } from './ruling-words.ts';
 
-const { path, version, nominee } = defineProps<{
-  path: NominationPath;
-  version: string;
-  nominee: Schema<'Nominee'>;
-  doubt: Schema<'DoubtedCandidate'>['doubt'];
-  poll: Schema<'Poll'>;
-  isChair: boolean;
-}>();
-const emit = defineEmits<{ done: [] }>();
+const { path, version, nominee, reload } = defineProps<OpenNomination>();
 
-const isRemoving = ref(false);
-const isMatching = ref(false);
+const openDialog = ref<'match' | 'remove'>();
 const name = ref(nominee.form.name);
 const unit = reactive({ ...nominee.form.address });
 
@@ -36,28 +25,26 @@ async function match(): Promise<void> {
     body: { name: name.value, unit },
   });
 
-  isMatching.value = false;
   tell(TEXTS.matched);
-  emit('done');
 }
 
-function finishRemoving(): void {
-  isRemoving.value = false;
-  emit('done');
+function finish(): Promise<void> {
+  openDialog.value = undefined;
+  return reload();
 }
 </script>
 
 <template>
-  <section class="panel warn">
-    <h3>{{ t(DOUBTS[doubt]) }}</h3>
-    <p v-if="doubt === 'not_on_roll'">{{ t(TEXTS.askNominee) }}</p>
-    <p v-if="doubt === 'sitting'">{{ t(TEXTS.askNamesake) }}</p>
+  <section v-if="details.doubt" class="panel warn">
+    <h3>{{ t(DOUBTS[details.doubt]) }}</h3>
+    <p v-if="details.doubt === 'not_on_roll'">{{ t(TEXTS.askNominee) }}</p>
+    <p v-if="details.doubt === 'sitting'">{{ t(TEXTS.askNamesake) }}</p>
     <div v-if="isChair">
-      <button v-if="doubt === 'not_on_roll'" type="button" class="button" @click="isMatching = true">
+      <button v-if="details.doubt === 'not_on_roll'" type="button" class="button" @click="openDialog = 'match'">
         {{ t(TEXTS.stillOwner) }}
       </button>
-      <button v-if="isReviewPeriod(poll)" type="button" class="button danger" @click="isRemoving = true">
-        {{ t(REMOVAL_ACTIONS[doubt]) }}
+      <button v-if="isReviewPeriod(poll)" type="button" class="button danger" @click="openDialog = 'remove'">
+        {{ t(REMOVAL_ACTIONS[details.doubt]) }}
       </button>
       <RouterLink v-if="isStrikePeriod(poll)" class="button" :to="candidatesPath(path)">
         {{ t(TEXTS.strike) }}
@@ -66,24 +53,21 @@ function finishRemoving(): void {
     <p v-else>{{ t(TEXTS.chairOnly) }}</p>
 
     <RemoveDialog
-      v-if="isRemoving"
-      :path="path"
-      :version="version"
-      :cause="doubt"
-      :state="poll.state"
-      :name="nominee.form.name"
-      @close="isRemoving = false"
-      @done="finishRemoving"
-      @stale="$emit('done')"
+      v-if="openDialog === 'remove'"
+      v-bind="$props"
+      :cause="details.doubt"
+      @close="openDialog = undefined"
+      @done="finish"
     />
     <FormDialog
-      v-if="isMatching"
+      v-if="openDialog === 'match'"
       v-slot="{ wrong, problem }"
       :heading="t(labelled(TEXTS.stillOwner, nominee.form.name))"
       :submit="match"
       :button="t(TEXTS.match)"
       custom-problem
-      @close="isMatching = false"
+      @close="openDialog = undefined"
+      @done="finish"
     >
       <p>{{ t(TEXTS.matchHint) }}</p>
       <TextField v-model="name" :label="t(FORM.name)" :most="60" :wrong="wrong['name']" />
@@ -92,7 +76,7 @@ function finishRemoving(): void {
         <TextField v-model="unit.stair" :label="t(FORM.stair)" optional :wrong="wrong['unit/stair']" />
         <TextField v-model="unit.room" :label="t(FORM.room)" :wrong="wrong['unit/room']" />
       </div>
-      <ChangeProblem :problem="problem" @stale="$emit('done')" />
+      <ChangeProblem :problem="problem" @stale="reload" />
     </FormDialog>
   </section>
 </template>

@@ -1,24 +1,15 @@
 <script setup lang="ts">
 /** Asks for confirmation before restarting a nomination's review or recording its withdrawal. */
-import { computed } from 'vue';
-import { bilingual, t } from '../../i18n/index.ts';
+import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
+import { labelled } from '../words.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import { sendReopening, type NominationPath } from './requests.ts';
+import { isStrikePeriod, type OpenNomination } from './nominations.ts';
+import { sendReopening } from './requests.ts';
 import { TEXTS } from './words.ts';
 
-const { path, version, act, state, name } = defineProps<{
-  path: NominationPath;
-  version: string;
-  act: 'reopen' | 'withdraw';
-  /** The state of the poll. */
-  state: string;
-  /** The nominee's name. */
-  name: string;
-}>();
-defineEmits<{ close: []; done: []; stale: [] }>();
-const actionLabel = computed(() => TEXTS[act]);
+const { path, version, act } = defineProps<OpenNomination & { act: 'reopen' | 'withdraw' }>();
 
 async function confirm(): Promise<void> {
   const params = { path, header: { 'If-Match': version } };
@@ -30,22 +21,18 @@ async function confirm(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ problem }"
-    :heading="t(bilingual(`${actionLabel.zh}：${name}`, `${actionLabel.en}: ${name}`))"
+    :heading="t(labelled(TEXTS[act], nominee.form.name))"
     :submit="confirm"
-    :button="t(actionLabel)"
+    :button="t(TEXTS[act])"
     :danger="act === 'withdraw'"
     custom-problem
-    @done="$emit('done')"
-    @close="$emit('close')"
   >
     <p>{{ t(act === 'reopen' ? TEXTS.reopenMeans : TEXTS.withdrawMeans) }}</p>
-    <p v-if="state === 'candidates_published'" class="panel warn">{{ t(TEXTS.reopenList) }}</p>
-    <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(state)" class="panel warn">
+    <p v-if="poll.state === 'candidates_published'" class="panel warn">{{ t(TEXTS.reopenList) }}</p>
+    <p v-if="act === 'withdraw' && ['roll_published', 'nominating'].includes(poll.state)" class="panel warn">
       {{ t(TEXTS.withdrawErases) }}
     </p>
-    <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">
-      {{ t(TEXTS.withdrawBallot) }}
-    </p>
-    <ChangeProblem :problem="problem" @stale="$emit('stale')" />
+    <p v-if="act === 'withdraw' && isStrikePeriod(poll)" class="panel warn">{{ t(TEXTS.withdrawBallot) }}</p>
+    <ChangeProblem :problem="problem" @stale="reload" />
   </FormDialog>
 </template>

@@ -3,10 +3,11 @@
 import { useForm } from '../../base/form.ts';
 import { t } from '../../i18n/index.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import { sendIdentity, type NominationPath } from './requests.ts';
+import type { OpenNomination } from './nominations.ts';
+import { sendIdentity } from './requests.ts';
 import { TEXTS } from './words.ts';
 
-const { path, version, reload } = defineProps<{ path: NominationPath; version: string; reload: () => Promise<void> }>();
+const { path, version, reload } = defineProps<OpenNomination>();
 const { sending, problem, send } = useForm();
 
 const record = (): Promise<void> =>

@@ -7,14 +7,11 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
+import type { OpenNomination } from './nominations.ts';
 import { isIdentified } from './review-state.ts';
 import { TEXTS } from './words.ts';
 
-const { nominee, names } = defineProps<{
-  number: string;
-  nominee: Schema<'Nominee'>;
-  names: ReadonlyMap<string, string> | undefined;
-}>();
+const { nominee, names } = defineProps<OpenNomination>();
 const verifierNames = computed(() => nominee.identified_by.map((account) => names?.get(account) ?? '…').join('、'));
 const isVerified = computed(() => isIdentified(nominee));
 
@@ -46,7 +43,7 @@ function describeRegistration({ approved_by: name, approved_at: at }: Schema<'No
       <template v-else>
         <b>{{ t(isVerified ? TEXTS.documentSeen : TEXTS.byDocument) }}</b>
         <p v-if="!isVerified && nominee.is_sent_without_code">
-          {{ t(TEXTS.compareReceipt) }}<strong class="keep">{{ groupedSerial(number) }}</strong>
+          {{ t(TEXTS.compareReceipt) }}<strong class="keep">{{ groupedSerial(details.nomination.number) }}</strong>
         </p>
         <p v-if="verifierNames">
           {{ t(TEXTS.sawIt) }}<span lang="zh-CN">{{ verifierNames }}</span>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Announces a public draw, or enters the number that decides it. Neither action can be undone. */
 import { computed, ref } from 'vue';
-import { Refused, type FieldProblem } from '../../base/api.ts';
+import type { FieldProblem } from '../../base/api.ts';
 import { dayNamed } from '../../base/figures.ts';
 import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
@@ -11,22 +11,17 @@ import { api } from '../client.ts';
 import { toLocal } from '../local-time.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import TimeField from '../parts/TimeField.vue';
+import { refuseFields } from '../validate.ts';
 import { TEXTS } from './list-words.ts';
 import { nextDraw } from './order.ts';
 
-const {
-  community,
-  poll,
-  act,
-  tie = false,
-} = defineProps<{
+const { community, poll, act, tie } = defineProps<{
   community: string;
   poll: string;
   act: 'announce' | 'seed';
   /** Whether the draw breaks a tie. Otherwise it sets the order on the ballot. */
   tie?: boolean;
 }>();
-defineEmits<{ close: []; done: [] }>();
 
 const seedKnownAt = ref(nextDraw(serviceNow()).toISOString());
 const drawDay = dayNamed(toLocal(seedKnownAt.value).day);
@@ -43,8 +38,7 @@ function validate(): readonly FieldProblem[] {
 }
 
 async function submit(key: Form['key']): Promise<void> {
-  const problems = validate();
-  if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
+  refuseFields(TEXTS.fix, validate());
 
   const path = { community, poll };
   const route = tie
@@ -61,16 +55,7 @@ async function submit(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog
-    v-slot="{ wrong }"
-    :heading="name"
-    :submit="submit"
-    :button="name"
-    novalidate
-    problem-below
-    @done="$emit('done')"
-    @close="$emit('close')"
-  >
+  <FormDialog v-slot="{ wrong }" :heading="name" :submit="submit" :button="name" novalidate problem-below>
     <template v-if="act === 'announce'">
       <TextField
         v-model="source"

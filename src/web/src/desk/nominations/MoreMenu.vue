@@ -3,37 +3,22 @@
 import { ChevronDown } from 'lucide';
 import { computed, ref } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import type { Schema } from '../../base/query.ts';
-import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import DropMenu from '../frame/DropMenu.vue';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
+import { labelled } from '../words.ts';
 import DismissDialog from './DismissDialog.vue';
 import EndDialog from './EndDialog.vue';
-import {
-  acceptsChanges,
-  candidatesPath,
-  isReviewPeriod,
-  isStrikePeriod,
-  type NominationDetails,
-} from './nominations.ts';
+import { acceptsChanges, candidatesPath, isReviewPeriod, isStrikePeriod, type OpenNomination } from './nominations.ts';
 import PhotoDialog from './PhotoDialog.vue';
 import RemoveDialog from './RemoveDialog.vue';
-import type { NominationPath } from './requests.ts';
 import { REMOVAL_ACTIONS, TEXTS as RULING_TEXTS } from './ruling-words.ts';
 import { TEXTS } from './words.ts';
 
 type Action = 'photo' | 'reopen' | 'withdraw' | 'died' | 'dismiss';
 
-const { details, nominee, poll, isChair } = defineProps<{
-  path: NominationPath;
-  version: string;
-  details: NominationDetails;
-  nominee: Schema<'Nominee'>;
-  poll: Schema<'Poll'>;
-  isChair: boolean;
-}>();
-const emit = defineEmits<{ done: [] }>();
+const { details, nominee, poll, isChair, reload } = defineProps<OpenNomination>();
 
 const standing = computed(() => details.nomination.standing);
 
@@ -72,9 +57,13 @@ const isSelfManaged = computed<boolean>(() => nominee.identified_by_code && stan
 
 const openDialog = ref<Action>();
 
-function finish(): void {
+function close(): void {
   openDialog.value = undefined;
-  emit('done');
+}
+
+function finish(): void {
+  close();
+  void reload();
 }
 
 function finishEnding(): void {
@@ -82,7 +71,7 @@ function finishEnding(): void {
   const withdrawal = needsColleague ? TEXTS.withdrawalWaits : TEXTS.withdrawn;
   const message = openDialog.value === 'reopen' ? TEXTS.reopened : withdrawal;
 
-  tell(bilingual(`${nominee.form.name}：${message.zh}`, `${nominee.form.name}: ${message.en}`));
+  tell(labelled(nominee.form.name, message));
   finish();
 }
 </script>
@@ -99,45 +88,8 @@ function finishEnding(): void {
     <p v-if="isSelfManaged" class="hint">{{ t(TEXTS.onlyNominee) }}</p>
   </DropMenu>
 
-  <PhotoDialog
-    v-if="openDialog === 'photo'"
-    :path="path"
-    :version="version"
-    :heading="t(labels.photo)"
-    :has-reviews="nominee.reviews.length > 0"
-    @close="openDialog = undefined"
-    @done="finish"
-    @stale="$emit('done')"
-  />
-  <DismissDialog
-    v-else-if="openDialog === 'dismiss'"
-    :path="path"
-    :version="version"
-    :name="nominee.form.name"
-    @close="openDialog = undefined"
-    @done="finish"
-    @stale="$emit('done')"
-  />
-  <RemoveDialog
-    v-else-if="openDialog === 'died'"
-    :path="path"
-    :version="version"
-    cause="died"
-    :state="poll.state"
-    :name="nominee.form.name"
-    @close="openDialog = undefined"
-    @done="finish"
-    @stale="$emit('done')"
-  />
-  <EndDialog
-    v-else-if="openDialog"
-    :path="path"
-    :version="version"
-    :act="openDialog"
-    :state="poll.state"
-    :name="nominee.form.name"
-    @close="openDialog = undefined"
-    @done="finishEnding"
-    @stale="$emit('done')"
-  />
+  <PhotoDialog v-if="openDialog === 'photo'" v-bind="$props" :heading="t(labels.photo)" @close="close" @done="finish" />
+  <DismissDialog v-else-if="openDialog === 'dismiss'" v-bind="$props" @close="close" @done="finish" />
+  <RemoveDialog v-else-if="openDialog === 'died'" v-bind="$props" cause="died" @close="close" @done="finish" />
+  <EndDialog v-else-if="openDialog" v-bind="$props" :act="openDialog" @close="close" @done="finishEnding" />
 </template>

@@ -37,13 +37,7 @@ const explanation = computed<Bilingual>(() => {
 </script>
 
 <template>
-  <StrikePart
-    v-if="isStrikePeriod(election.poll)"
-    :community="place.community"
-    :poll="election.poll"
-    :is-chair="isChair"
-    @done="$emit('changed')"
-  />
+  <StrikePart v-if="isStrikePeriod(election.poll)" :poll="election.poll" :is-chair="isChair" @done="$emit('changed')" />
   <section v-else class="card">
     <template v-if="published.length > 0">
       <h2>{{ t(TEXTS.ballotOrder) }}</h2>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The screen for entering a paper nomination form (录入纸质报名) and its photo in one step. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
-import { Refused, type FieldProblem } from '../../base/api.ts';
+import type { FieldProblem } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
@@ -14,6 +14,7 @@ import { t } from '../../i18n/index.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
+import { refuseFields } from '../validate.ts';
 import { loadWork } from '../work.ts';
 import { TEXTS } from './form-words.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
@@ -21,37 +22,27 @@ import FormPart from './FormPart.vue';
 import NominationReceipt from './NominationReceipt.vue';
 import './nominations.css';
 import { candidatesPath } from './nominations.ts';
-import { validatePaperForm, newForm, toForm, toSignedForm, type RecordedNomination, type PaperForm } from './paper.ts';
+import { validatePaperForm, newForm, toForm, toSignedForm, type RecordedNomination } from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
 import { TEXTS as NOMINATION_TEXTS } from './words.ts';
 
-const props = defineProps<{ community: string; poll: string }>();
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+const path = { community, poll };
 
-type Entry = PaperForm & {
-  origin: 'self_nominated' | 'owners' | 'body' | '';
-  body: string;
-  voters: readonly ListedVoter[];
-  name: string;
-  building: string;
-  stair: string;
-  room: string;
-  phone: string;
-  signed: 'yes' | 'no' | '';
-};
-const emptyEntry: Entry = {
+const emptyEntry = {
   ...newForm(),
-  origin: 'self_nominated',
+  origin: 'self_nominated' as 'self_nominated' | 'owners' | 'body' | '',
   body: '',
-  voters: [],
+  voters: [] as readonly ListedVoter[],
   name: '',
   building: '',
   stair: '',
   room: '',
   phone: '',
-  signed: '',
+  signed: '' as 'yes' | 'no' | '',
 };
-const { fields, clear } = useDraft<Entry>(`nomination/${props.poll}`, emptyEntry);
+const { fields, clear } = useDraft(`nomination/${poll}`, emptyEntry);
 /** The ID number is sensitive, so it is never saved in the draft. */
 const idNumber = ref('');
 const wasSeenInPerson = ref(false);
@@ -96,24 +87,19 @@ function buildOrigin(): Schema<'NominationOrigin'> {
 /** Creates the nomination, then adds the consent of a recommended nominee and the photo, which both need its ID. */
 const save = (): Promise<void> =>
   send(async () => {
-    const problems = validate();
-    if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
+    refuseFields(TEXTS.fix, validate());
 
-    const form = toForm(fields, signed.value);
     const signedForm = toSignedForm(fields);
-    const phone = fields.phone.trim();
-    const number = idNumber.value.trim();
     const unit = { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() };
     const body: Schema<'NewNomination'> = {
       origin: buildOrigin(),
       name: fields.name.trim(),
       unit,
-      phone: phone || null,
-      id_number: number || null,
-      form,
+      phone: fields.phone.trim() || null,
+      id_number: idNumber.value.trim() || null,
+      form: toForm(fields, signed.value),
     };
 
-    const path = { community: props.community, poll: props.poll };
     const access = await api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', {
       params: { path, header: key(body) },
       body,
@@ -159,13 +145,12 @@ const save = (): Promise<void> =>
 <template>
   <NominationReceipt
     v-if="createdNomination"
-    :community="community"
-    :poll="poll"
+    v-bind="path"
     :made="createdNomination"
     @another="createdNomination = undefined"
   />
   <form v-else class="paper-form" novalidate @submit.prevent="save">
-    <p class="back"><RouterLink :to="candidatesPath(props)">← {{ t(NOMINATION_TEXTS.all) }}</RouterLink></p>
+    <p class="back"><RouterLink :to="candidatesPath(path)">← {{ t(NOMINATION_TEXTS.all) }}</RouterLink></p>
     <h1>{{ t(TEXTS.heading) }}</h1>
     <p class="soft">{{ t(TEXTS.intro) }}</p>
     <section class="card">
@@ -180,8 +165,7 @@ const save = (): Promise<void> =>
       <RecommenderField
         v-if="fields.origin === 'owners'"
         v-model="fields.voters"
-        :community="community"
-        :poll="poll"
+        v-bind="path"
         :wrong="wrong['origin/voters']"
       />
       <TextField

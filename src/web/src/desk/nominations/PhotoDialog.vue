@@ -6,16 +6,12 @@ import PhotoPick from '../../public/parts/PhotoPick.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { tell } from '../told.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import { sendPhoto, type NominationPath } from './requests.ts';
+import type { OpenNomination } from './nominations.ts';
+import { sendPhoto } from './requests.ts';
 import { TEXTS } from './words.ts';
 
-const { path, version } = defineProps<{
-  path: NominationPath;
-  version: string;
-  heading: string;
-  hasReviews: boolean;
-}>();
-const emit = defineEmits<{ close: []; done: []; stale: [] }>();
+const { path, version } = defineProps<OpenNomination & { heading: string }>();
+const emit = defineEmits<{ done: [] }>();
 const { sending, problem, send } = useForm();
 
 const upload = (photo: File): Promise<void> =>
@@ -28,9 +24,9 @@ const upload = (photo: File): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="heading" @close="$emit('close')">
-    <p v-if="hasReviews" class="panel warn">{{ t(TEXTS.photoVoids) }}</p>
-    <ChangeProblem :problem="problem" @stale="$emit('stale')" />
+  <DialogFrame :heading="heading">
+    <p v-if="nominee.reviews.length > 0" class="panel warn">{{ t(TEXTS.photoVoids) }}</p>
+    <ChangeProblem :problem="problem" @stale="reload" />
     <div><PhotoPick camera="environment" :busy="sending" @picked="upload" /></div>
   </DialogFrame>
 </template>

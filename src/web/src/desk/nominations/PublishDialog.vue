@@ -129,12 +129,5 @@ const publish = (): Promise<void> =>
     </div>
   </DialogFrame>
 
-  <LotDialog
-    v-if="lotAction"
-    :community="place.community"
-    :poll="place.poll"
-    :act="lotAction"
-    @close="lotAction = undefined"
-    @done="finishLotAction"
-  />
+  <LotDialog v-if="lotAction" v-bind="place" :act="lotAction" @close="lotAction = undefined" @done="finishLotAction" />
 </template>

@@ -1,20 +1,16 @@
 <script setup lang="ts">
 /** Asks a reviewer why a nominee does not qualify. */
-import { Refused, type FieldProblem } from '../../base/api.ts';
+import type { FieldProblem } from '../../base/api.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { REASONS } from '../../public/nominations/words.ts';
 import FormDialog from '../parts/FormDialog.vue';
+import { refuseFields } from '../validate.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import { TEXTS } from './words.ts';
 
-const { reject } = defineProps<{
-  heading: string;
-  hint: string | undefined;
-  button: string;
-  reject: () => Promise<void>;
-}>();
-defineEmits<{ close: []; stale: [] }>();
+const { reject } = defineProps<{ heading: string; button: string; reject: () => Promise<void> }>();
+defineEmits<{ stale: [] }>();
 const reasons = defineModel<string[]>('reasons', { required: true });
 const note = defineModel<string>('note', { required: true });
 
@@ -29,9 +25,7 @@ function validate(): readonly FieldProblem[] {
 }
 
 async function submit(): Promise<void> {
-  const problems = validate();
-  if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
-
+  refuseFields(TEXTS.fix, validate());
   await reject();
 }
 </script>
@@ -40,12 +34,10 @@ async function submit(): Promise<void> {
   <FormDialog
     v-slot="{ wrong, problem }"
     :heading="heading"
-    :hint="hint"
     :button="button"
     :submit="submit"
     novalidate
     custom-problem
-    @close="$emit('close')"
   >
     <fieldset class="field" :class="{ wrong: wrong['reasons'] }">
       <legend>{{ t(TEXTS.reasons) }}</legend>

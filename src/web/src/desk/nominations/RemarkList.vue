@@ -3,17 +3,16 @@
 import { TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { REMOVALS } from '../../public/candidates/dropped.ts';
 import { statements } from '../../public/nominations/answers.ts';
 import type { Role } from '../screen.ts';
 import { ROLES } from '../words.ts';
-import type { NominationDetails } from './nominations.ts';
+import type { OpenNomination } from './nominations.ts';
 import { FORM_WARNINGS } from './unchecked.ts';
 import { SEAT_REMARKS, STATEMENTS, TEXTS } from './words.ts';
 
-const { details, nominee } = defineProps<{ details: NominationDetails; nominee: Schema<'Nominee'> }>();
+const { details, nominee } = defineProps<OpenNomination>();
 
 const formatRoles = (roles: readonly string[]): string =>
   roles.map((role) => t(ROLES[role as Role] ?? ROLES.member)).join('、');

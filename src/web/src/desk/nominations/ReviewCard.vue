@@ -14,7 +14,7 @@ import DoubtPart from './DoubtPart.vue';
 import IdCheckForm from './IdCheckForm.vue';
 import IdentityPart from './IdentityPart.vue';
 import MoreMenu from './MoreMenu.vue';
-import { acceptsChanges, type Election } from './nominations.ts';
+import type { Election, OpenNomination } from './nominations.ts';
 import PrivateFacts from './PrivateFacts.vue';
 import { toCandidate } from './public-card.ts';
 import PublicCard from './PublicCard.vue';
@@ -26,7 +26,7 @@ import ReviewStatus from './ReviewStatus.vue';
 import { FORM_STATES } from './unchecked.ts';
 import { askIfQualified, formatNominationStatus, TEXTS } from './words.ts';
 
-const { path, election, isReviewer, advance } = defineProps<{
+const { path, election, isReviewer, isChair, advance } = defineProps<{
   path: NominationPath;
   election: Election;
   isReviewer: boolean;
@@ -42,6 +42,13 @@ const emit = defineEmits<{ changed: [] }>();
 
 const names = useQuery(() => staffNames(path.community));
 const nominationQuery = useQuery(() => openNomination(path));
+
+const opened = computed<OpenNomination | undefined>(() => {
+  const { value: details, version = '' } = nominationQuery.value ?? {};
+  if (!details?.nominee) return undefined;
+
+  return { path, version, details, nominee: details.nominee, poll: election.poll, names: names.value, isChair, reload };
+});
 
 const state = computed<ReviewState | undefined>(() => {
   const details = nominationQuery.value?.value;
@@ -67,7 +74,7 @@ async function finishReview(): Promise<void> {
 
 <template>
   <section class="card review-card">
-    <AskedPart v-slot="{ value: { value: details, version } }" :asked="nominationQuery">
+    <AskedPart v-slot="{ value: { value: details } }" :asked="nominationQuery">
       <header>
         <h2>
           <template v-if="details.nominee && !status">{{ t(askIfQualified(details.nominee.form.name)) }}</template>
@@ -78,79 +85,36 @@ async function finishReview(): Promise<void> {
           </span>
         </h2>
         <span class="soft grow keep">{{ groupedSerial(details.nomination.number) }}</span>
-        <MoreMenu
-          v-if="isReviewer && details.nominee"
-          :path="path"
-          :version="version"
-          :details="details"
-          :nominee="details.nominee"
-          :poll="election.poll"
-          :is-chair="isChair"
-          @done="reload"
-        />
+        <MoreMenu v-if="isReviewer && opened" v-bind="opened" />
       </header>
 
-      <p v-if="!details.nominee" class="panel">{{ t(TEXTS.erased) }}</p>
+      <p v-if="!opened" class="panel">{{ t(TEXTS.erased) }}</p>
       <template v-else-if="state">
-        <DoubtPart
-          v-if="details.doubt"
-          :path="path"
-          :version="version"
-          :nominee="details.nominee"
-          :doubt="details.doubt"
-          :poll="election.poll"
-          :is-chair="isChair"
-          @done="reload"
-        />
-        <RemarkList :details="details" :nominee="details.nominee" />
-        <ConsentPart
-          v-if="state === 'awaits_consent'"
-          :path="path"
-          :version="version"
-          :nominee="details.nominee"
-          :can-edit="isReviewer && acceptsChanges(election.poll)"
-          @done="reload"
-        />
+        <DoubtPart v-bind="opened" />
+        <RemarkList v-bind="opened" />
+        <ConsentPart v-if="state === 'awaits_consent'" v-bind="opened" :is-reviewer="isReviewer" @done="reload" />
 
         <div class="review-sides">
           <div class="public-side">
             <h3><AppIcon :icon="Eye" /> {{ t(TEXTS.publicPart) }}</h3>
-            <PublicCard :candidate="toCandidate(path, details, details.nominee.form)" />
+            <PublicCard :candidate="toCandidate(path, details, opened.nominee.form)" />
           </div>
           <div>
             <h3><AppIcon :icon="Lock" /> {{ t(TEXTS.privatePart) }}</h3>
-            <IdentityPart
-              v-if="state !== 'awaits_consent' && state !== 'blocked'"
-              :number="details.nomination.number"
-              :nominee="details.nominee"
-              :names="names.value"
-            />
-            <PrivateFacts :nominee="details.nominee" />
+            <IdentityPart v-if="state !== 'awaits_consent' && state !== 'blocked'" v-bind="opened" />
+            <PrivateFacts :nominee="opened.nominee" />
           </div>
         </div>
 
         <ReviewForm
           v-if="state === 'mine'"
-          :path="path"
-          :version="version"
-          :details="details"
-          :nominee="details.nominee"
-          :names="names.value"
+          v-bind="opened"
           :has-next="next !== undefined"
           :finish="finishReview"
           :return-to="returnTo"
-          @stale="reload"
         />
-        <IdCheckForm v-else-if="state === 'id_check'" :path="path" :version="version" :reload="reload" />
-        <ReviewStatus
-          v-else
-          :place="path"
-          :state="state"
-          :details="details"
-          :reviews="details.nominee.reviews"
-          :names="names.value"
-          :next="next"
-        />
+        <IdCheckForm v-else-if="state === 'id_check'" v-bind="opened" />
+        <ReviewStatus v-else v-bind="opened" :state="state" :next="next" />
       </template>
     </AskedPart>
   </section>

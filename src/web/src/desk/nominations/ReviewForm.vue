@@ -6,32 +6,26 @@ import { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import TextField from '../../base/parts/TextField.vue';
-import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { useDraft } from '../draft.ts';
-import type { Names } from '../roll/staff.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import ChangeProblem from './ChangeProblem.vue';
-import type { NominationDetails } from './nominations.ts';
+import type { OpenNomination } from './nominations.ts';
 import RejectDialog from './RejectDialog.vue';
-import { sendReopening, sendReview, type NominationPath } from './requests.ts';
+import { sendReopening, sendReview } from './requests.ts';
 import { isIdentified } from './review-state.ts';
 import { OBSTACLES_BY_REFUSAL } from './unchecked.ts';
 import { describeHiddenReviews, describeVerdict, TEXTS } from './words.ts';
 
-const { path, version, details, nominee, names, hasNext, finish, returnTo } = defineProps<{
-  path: NominationPath;
-  version: string;
-  details: NominationDetails;
-  nominee: Schema<'Nominee'>;
-  names: Names | undefined;
-  hasNext: boolean;
-  /** Runs after the review is saved. The buttons stay disabled until it ends. */
-  finish: () => Promise<void>;
-  returnTo: (id: string) => Promise<void>;
-}>();
-defineEmits<{ stale: [] }>();
+const { path, version, details, nominee, names, hasNext, finish, returnTo } = defineProps<
+  OpenNomination & {
+    hasNext: boolean;
+    /** Runs after the review is saved. The buttons stay disabled until it ends. */
+    finish: () => Promise<void>;
+    returnTo: (id: string) => Promise<void>;
+  }
+>();
 
 const { fields, clear } = useDraft<{ reasons: string[]; note: string }>(`review/${path.nomination}`, {
   reasons: [],
@@ -109,7 +103,7 @@ async function accept({ detail: clicks }: MouseEvent): Promise<void> {
       :wrong="wrong['note']"
       @focusin="isWritingNote = true"
     />
-    <ChangeProblem :problem="problem" @stale="$emit('stale')" />
+    <ChangeProblem :problem="problem" @stale="reload" />
 
     <p class="grow">
       <b>{{ t(TEXTS.rule) }}</b>
@@ -133,7 +127,7 @@ async function accept({ detail: clicks }: MouseEvent): Promise<void> {
     :hint="isUncheckedForm || isIdentified(nominee) ? undefined : t(TEXTS.rejectWithoutId)"
     :button="t(isUncheckedForm ? TEXTS.rejectInPerson : TEXTS.give)"
     :reject="() => submit('reject')"
-    @stale="$emit('stale')"
+    @stale="reload"
     @close="isRejecting = false"
   />
 </template>

@@ -1,28 +1,21 @@
 <script setup lang="ts">
 /** Shows the reviews of a nomination that does not wait for the user, and what it waits for instead. */
 import { computed } from 'vue';
-import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { REASONS } from '../../public/nominations/words.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import KeyHint from '../parts/KeyHint.vue';
-import type { Names } from '../roll/staff.ts';
 import { COLON, labelled, listed } from '../words.ts';
-import { candidatesPath, type NominationDetails, type Place } from './nominations.ts';
+import { candidatesPath, type OpenNomination } from './nominations.ts';
 import type { ReviewState } from './review-state.ts';
 import { formatNominationStatus, TEXTS } from './words.ts';
 
-const { state, details } = defineProps<{
-  place: Place;
-  state: Exclude<ReviewState, 'mine' | 'id_check'>;
-  details: NominationDetails;
-  reviews: readonly Schema<'ReviewMade'>[];
-  names: Names | undefined;
-  next: string | undefined;
-}>();
+type Status = Exclude<ReviewState, 'mine' | 'id_check'>;
 
-const SUMMARIES: Readonly<Record<Exclude<ReviewState, 'mine' | 'id_check' | 'decided'>, Bilingual>> = {
+const { state, details } = defineProps<OpenNomination & { state: Status; next: string | undefined }>();
+
+const SUMMARIES: Readonly<Record<Exclude<Status, 'decided'>, Bilingual>> = {
   awaits_consent: TEXTS.reviewAfterConsent,
   blocked: TEXTS.blocked,
   too_early: TEXTS.reviewLater,
@@ -39,8 +32,8 @@ const listReasons = (reasons: readonly string[]): Bilingual => listed(reasons.fl
 </script>
 
 <template>
-  <ul v-if="reviews.some(({ accepts }) => accepts !== undefined)" class="lines">
-    <li v-for="review in reviews" :key="review.by">
+  <ul v-if="nominee.reviews.some(({ accepts }) => accepts !== undefined)" class="lines">
+    <li v-for="review in nominee.reviews" :key="review.by">
       <span lang="zh-CN">{{ names?.get(review.by) ?? '…' }}</span>{{ t(COLON) }}<strong>{{ t(review.accepts ? TEXTS.accept : TEXTS.reject) }}</strong>
       <small>{{ t(moment(review.at)) }}</small>
       {{ t(listReasons(review.reasons)) }}
@@ -50,10 +43,10 @@ const listReasons = (reasons: readonly string[]): Bilingual => listed(reasons.fl
 
   <footer>
     <p class="grow"><b>{{ t(summary) }}</b></p>
-    <RouterLink v-if="state === 'split'" class="button" :to="linkTo('people', place.community)">
+    <RouterLink v-if="state === 'split'" class="button" :to="linkTo('people', path.community)">
       {{ t(TEXTS.toPeople) }}
     </RouterLink>
-    <RouterLink v-if="next" class="button" :to="candidatesPath(place, next)">
+    <RouterLink v-if="next" class="button" :to="candidatesPath(path, next)">
       {{ t(TEXTS.next) }}<KeyHint name="J" />
     </RouterLink>
   </footer>

@@ -18,12 +18,7 @@ import MisprintDialog from '../notices/MisprintDialog.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
 
-const { community, poll } = defineProps<{
-  community: string;
-  poll: Schema<'Poll'>;
-  /** Whether the user is the chair. */
-  isChair: boolean;
-}>();
+const { poll } = defineProps<{ poll: Schema<'Poll'>; isChair: boolean }>();
 const emit = defineEmits<{ done: [] }>();
 
 const TEXTS = {
@@ -67,7 +62,7 @@ async function strike(key: Form['key']): Promise<void> {
     cause: cause.value as Schema<'StrikeCause'>,
     ...(reason.value.trim() && { reason: reason.value }),
   };
-  const params = { path: { community, poll: poll.id, candidate } };
+  const params = { path: { community: poll.community, poll: poll.id, candidate } };
   await api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', {
     params,
     body,

@@ -1,5 +1,5 @@
 /** Tracks the order that the chair chooses for the candidates. */
-import { computed, ref, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { Schema } from '../../base/query.ts';
 import { chineseOnly } from '../../i18n/text.ts';
 import { listAccepted, type Election } from './nominations.ts';
@@ -16,27 +16,18 @@ function explainDefault(groups: readonly Schema<'StrokeGroup'>[]): string {
   return doubts.every((doubt) => doubt === 'same_name' || doubt === 'same_strokes') ? BY_AGE : BY_DATA_THEN_AGE;
 }
 
-interface BallotOrder {
-  readonly rule: Ref<'strokes' | 'draw'>;
-  /** The candidates in their order. It is empty until a draw has taken place. */
-  readonly order: ComputedRef<readonly ListedCandidate[]>;
-  /** The stroke order, after the chair has moved a name that the strokes cannot place. */
-  readonly manualOrder: Ref<readonly ListedCandidate[] | undefined>;
-  readonly reason: Ref<string>;
-  readonly needsReason: ComputedRef<boolean>;
-  readonly publication: ComputedRef<Schema<'CandidatePublication'>>;
-}
-
 const listNumbers = (candidates: readonly ListedCandidate[]): string[] => candidates.map(({ number }) => number);
 
-export function useBallotOrder(getElection: () => Election): BallotOrder {
+export function useBallotOrder(getElection: () => Election) {
   const proposed = computed(() => listAccepted(getElection()));
   const proposedKey = computed<string>(() => listNumbers(proposed.value).join());
 
   const rule = ref<'strokes' | 'draw'>(getElection().proposal.lots.length > 0 ? 'draw' : 'strokes');
+  /** The stroke order, after the chair has moved a name that the strokes cannot place. */
   const manualOrder = shallowRef<readonly ListedCandidate[]>();
   watch(proposedKey, () => (manualOrder.value = undefined));
 
+  /** The candidates in their order. It is empty until a draw has taken place. */
   const order = computed<readonly ListedCandidate[]>(() => {
     if (rule.value === 'strokes') return manualOrder.value ?? proposed.value;
 

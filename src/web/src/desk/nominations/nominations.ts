@@ -1,8 +1,10 @@
 /** Loads what the Candidates screen shows about a poll. */
 import type { RowOf, Schema } from '../../base/query.ts';
-import { api, readAll, versioned } from '../client.ts';
+import { api, readAll } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { readTimeline } from '../timeline/progress.ts';
+import type { Names } from '../roll/staff.ts';
+import { readProgress, type Progress } from '../timeline/progress.ts';
+import type { NominationPath } from './requests.ts';
 import { loadForms, type FormPage } from './unchecked.ts';
 
 export type Nomination = RowOf<'/api/v1/communities/{community}/polls/{poll}/nominations'>;
@@ -13,17 +15,26 @@ export interface Place {
   readonly poll: string;
 }
 
-export interface Election {
-  readonly poll: Schema<'Poll'>;
-  /** The poll's version. */
-  readonly version: string;
+export interface Election extends Progress {
   readonly proposal: Schema<'CandidateProposal'>;
-  readonly timeline: Schema<'PollRoad'>;
   /** All nominations, oldest first. */
   readonly nominations: readonly Nomination[];
   /** The first page of the forms whose senders nobody has met yet. */
   readonly uncheckedForms: FormPage;
   readonly dismissedForms: FormPage;
+}
+
+/** The nomination under review. Every part of the review takes these as its props. */
+export interface OpenNomination {
+  readonly path: NominationPath;
+  readonly version: string;
+  readonly details: NominationDetails;
+  readonly nominee: Schema<'Nominee'>;
+  readonly poll: Schema<'Poll'>;
+  readonly names: Names | undefined;
+  readonly isChair: boolean;
+  /** Loads the latest version of the nomination and of the queue. */
+  readonly reload: () => Promise<void>;
 }
 
 /** Builds the path of the Candidates screen. `rest` is a nomination's ID, `publish` or `new`. */
@@ -55,25 +66,15 @@ export const listAccepted = ({ proposal }: Election): readonly Schema<'ToBePubli
 export const findCommitteeItem = ({ items }: Schema<'Poll'>) => items.find((item) => item.type === 'committee');
 
 /** Reading the nominees' names is logged. */
-function loadNominations({ community, poll }: Place): Promise<Nomination[]> {
-  return readAll('/api/v1/communities/{community}/polls/{poll}/nominations', {
-    path: { community, poll },
-    query: { names: true },
-  });
-}
-
 export async function loadElection(place: Place): Promise<Election> {
-  const params = { path: { community: place.community, poll: place.poll } };
-  const [{ value: poll, version }, proposal, timeline, nominations, uncheckedForms, dismissedForms] = await Promise.all(
-    [
-      versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
-      api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }),
-      readTimeline(params.path),
-      loadNominations(place),
-      loadForms(place, { state: 'open' }),
-      loadForms(place, { state: 'dismissed' }),
-    ],
-  );
+  const params = { path: place };
+  const [progress, proposal, nominations, uncheckedForms, dismissedForms] = await Promise.all([
+    readProgress(place.community, place.poll),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }),
+    readAll('/api/v1/communities/{community}/polls/{poll}/nominations', { ...params, query: { names: true } }),
+    loadForms(place, { state: 'open' }),
+    loadForms(place, { state: 'dismissed' }),
+  ]);
 
-  return { poll, version, proposal, timeline, nominations, uncheckedForms, dismissedForms };
+  return { ...progress, proposal, nominations, uncheckedForms, dismissedForms };
 }

@@ -1,5 +1,5 @@
 /** Builds a nominee's public card from their form, before anything is published. */
-import { onBeforeUnmount, shallowRef, watch, type Ref } from 'vue';
+import { onBeforeUnmount, shallowRef, watch } from 'vue';
 import { ageBand } from '../../base/age-band.ts';
 import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -30,13 +30,8 @@ export function toCandidate(
   };
 }
 
-interface Photo {
-  readonly url: Ref<string | undefined>;
-  readonly hasFailed: Ref<boolean>;
-}
-
 /** Downloads a photo, and keeps an object URL for it while the component is mounted. */
-export function usePhoto(getPath: () => string | undefined): Photo {
+export function usePhoto(getPath: () => string | undefined) {
   const url = shallowRef<string>();
   const hasFailed = shallowRef<boolean>(false);
 
