@@ -6,7 +6,17 @@ const XLSX_MEDIA_TYPE = 'application/vnd.openxmlformats-officedocument.spreadshe
 
 export { saveBytes };
 
-/** Saves all matching rows of a list as .xlsx. `path` is the list's URL, including its query string. */
-export async function saveSheet(path: string, name: string): Promise<void> {
-  saveBytes(await download(path, XLSX_MEDIA_TYPE), `${name}.xlsx`);
+/** Saves a file from the server. `path` begins with `/api/v1/`. */
+export async function saveDownload(path: string, name: string, media?: string): Promise<void> {
+  saveBytes(await download(path, media), name);
 }
+
+/** Saves a scan or photo, with the extension that suits its type. */
+export async function saveScan(path: string, name: string): Promise<void> {
+  const file = await download(path);
+  saveBytes(file, `${name}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
+}
+
+/** Saves all matching rows of a list as .xlsx. `path` is the list's URL, including its query string. */
+export const saveSheet = (path: string, name: string): Promise<void> =>
+  saveDownload(path, `${name}.xlsx`, XLSX_MEDIA_TYPE);

@@ -145,7 +145,7 @@ export function listTodayPolls(communityWork: Schema<'CommunityWork'> | undefine
 
 /**
  * Returns the community and poll from the URL, falling back to the last selected and then to the first. Finished polls
- * are excluded.
+ * are excluded. The tasks and roles are those in that community.
  */
 export function usePlace() {
   const route = useRoute();
@@ -159,7 +159,18 @@ export function usePlace() {
     const polls = todayPolls.length > 0 ? todayPolls : listCurrentPolls(community.value);
     return polls.find((entry) => entry.poll === chosen.value.poll) ?? polls[0];
   });
-  return { community, poll };
+
+  const roles = computed(() => rolesIn(community.value));
+  const hasRole = (...wanted: Role[]): boolean => roles.value.some((role) => wanted.includes(role));
+  return {
+    community,
+    poll,
+    taskList: computed(() => tasksOf(community.value)),
+    roles,
+    hasRole,
+    isChair: computed(() => hasRole('chair')),
+    isInGroup: computed(() => isInGroup(community.value)),
+  };
 }
 
 /** Returns the user's roles in a community. */

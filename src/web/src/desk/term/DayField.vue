@@ -2,11 +2,12 @@
 /** A field for a date, such as `2027-05-31`. */
 import { useId } from 'vue';
 
-const {
-  hint = '',
-  wrong = '',
-  latest = '9999-12-31',
-} = defineProps<{ label: string; hint?: string; wrong?: string | undefined; latest?: string }>();
+const { latest = '9999-12-31' } = defineProps<{
+  label: string;
+  hint?: string;
+  wrong?: string | undefined;
+  latest?: string;
+}>();
 const day = defineModel<string>({ required: true });
 const id = useId();
 </script>

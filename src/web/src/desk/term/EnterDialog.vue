@@ -6,11 +6,12 @@ import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { session } from '../session.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import DayField from './DayField.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import PastEndField from './PastEndField.vue';
 import { listSittingMembers, splitNames, type Term } from './term.ts';
+import { updateMember } from './update-member.ts';
 import { TEXTS } from './words.ts';
 
 const { community, replaces } = defineProps<{ community: string; replaces: boolean }>();
@@ -24,23 +25,16 @@ const fields = reactive({
   vacant: '0',
 });
 
-const { community: currentCommunity } = usePlace();
+const { isInGroup } = usePlace();
 
 /** A director who enters their own committee needs no invitation. */
 async function linkOwnSeat(term: Term): Promise<void> {
   const director = listSittingMembers(term).find(
     ({ office, name }) => office === 'director' && name === session.me?.name,
   );
-  if (!director || !session.me || replaces || !isInGroup(currentCommunity.value)) return;
+  if (!director || !session.me || replaces || !isInGroup.value) return;
 
-  const params = {
-    path: { community, term: term.id, member: director.id },
-    header: { 'If-Match': `"${term.version}"` },
-  };
-  await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
-    params,
-    body: { name: director.name, account: session.me.id },
-  });
+  await updateMember(community, term, director.id, { name: director.name, account: session.me.id });
 }
 
 async function submit(key: Form['key']): Promise<void> {

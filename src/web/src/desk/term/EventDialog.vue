@@ -12,13 +12,7 @@ import FormDialog from '../parts/FormDialog.vue';
 import type { Member, Outlook, TermEvent } from './term.ts';
 import { describeStepIn, EVENTS, previewChangeNotice, TEXTS } from './words.ts';
 
-const {
-  community,
-  term,
-  outlook,
-  member,
-  presetKind = undefined,
-} = defineProps<{
+const { community, term, outlook, member, presetKind } = defineProps<{
   community: string;
   term: string;
   outlook: Outlook;

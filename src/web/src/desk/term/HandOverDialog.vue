@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
 import { api, download } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { saveDownload } from '../file.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
 import { usePlace } from '../work.ts';
@@ -28,9 +28,7 @@ const showSheet = (): Promise<void> =>
   });
 
 const saveBundle = (poll: string): Promise<void> =>
-  send(async () =>
-    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), t(TEXTS.bundleName)),
-  );
+  send(() => saveDownload(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`, t(TEXTS.bundleName)));
 
 const handOver = (): Promise<unknown> =>
   api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', {

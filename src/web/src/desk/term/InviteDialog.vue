@@ -15,15 +15,13 @@ import FormActions from '../parts/FormActions.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords } from '../people/invitation-words.ts';
 import { readStaff } from '../people/staff.ts';
+import { usePlace } from '../work.ts';
 import { listSittingMembers, type Member, type Term } from './term.ts';
+import { updateMember } from './update-member.ts';
 import { describeInvitation, TEXTS } from './words.ts';
 
-const {
-  community,
-  communityName,
-  term,
-  member = undefined,
-} = defineProps<{ community: string; communityName: string; term: Term; member?: Member | undefined }>();
+const { community, term, member } = defineProps<{ community: string; term: Term; member: Member | undefined }>();
+const { community: communityWork } = usePlace();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, key, send } = useForm();
 const invitation = shallowRef<Schema<'TermInvitation'>>();
@@ -51,10 +49,7 @@ const invite = (): Promise<void> =>
 const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
   send(async () => {
     const body = { name, account: account.value, ...(unit && !in_doubt && { unit }) };
-    await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
-      params: { path: { community, term: term.id, member: id }, header: { 'If-Match': `"${term.version}"` } },
-      body,
-    });
+    await updateMember(community, term, id, body);
     emit('done');
   });
 </script>
@@ -65,7 +60,7 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
     <LinkCard
       v-if="invitation"
       :link="invitation.link"
-      :words="invitationWords(communityName, title, invitation.link, member?.name ?? '')"
+      :words="invitationWords(communityWork?.name ?? '', title, invitation.link, member?.name ?? '')"
       :until="invitation.expires_at"
       @done="$emit('close')"
     />

@@ -8,28 +8,26 @@ import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import { DESK_TEXTS } from '../words.ts';
 import DayField from './DayField.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import type { Member, Term } from './term.ts';
+import { updateMember } from './update-member.ts';
 import { TEXTS } from './words.ts';
 
-const {
-  community,
-  term,
-  today,
-  member = undefined,
-} = defineProps<{ community: string; term: Term; today: string; member?: Member | undefined }>();
+const { community, term, today, member } = defineProps<{
+  community: string;
+  term: Term;
+  today: string;
+  member: Member | undefined;
+}>();
 const name = ref(member?.name ?? '');
 const unit = reactive({ building: '', stair: '', room: '', ...member?.unit });
 const day = ref(today);
 
 function submit(key: Form['key']): Promise<unknown> {
   const person = { name: name.value, ...(unit.room.trim() !== '' && { unit }) };
-  if (member) {
-    const path = { community, term: term.id, member: member.id };
-    const params = { path, header: { 'If-Match': `"${term.version}"` } };
-    return api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params, body: person });
-  }
+  if (member) return updateMember(community, term, member.id, person);
 
   const body = { ...person, day: day.value };
   return api.POST('/api/v1/communities/{community}/terms/{term}/members', {
@@ -44,7 +42,7 @@ function submit(key: Form['key']): Promise<unknown> {
     v-slot="{ wrong }"
     :heading="t(member ? TEXTS.editMember : TEXTS.addMember)"
     :hint="t(member ? TEXTS.editHint : TEXTS.enterNextHint)"
-    :button="t(member ? TEXTS.save : TEXTS.enter)"
+    :button="t(member ? DESK_TEXTS.save : TEXTS.enter)"
     :submit="submit"
   >
     <TextField v-model="name" :label="t(TEXTS.name)" :most="40" :wrong="wrong['name']" />

@@ -4,18 +4,14 @@ import { computed, reactive } from 'vue';
 import type { Annex } from '../../base/annex.ts';
 import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
-import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import { session } from '../session.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { listSittingMembers, type Term } from './term.ts';
+import { listSittingMembers, type CreatePoll, type Term } from './term.ts';
 import { TEXTS } from './words.ts';
 
-const { term, createPoll } = defineProps<{
-  term: Term;
-  createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
-}>();
+const { term, createPoll } = defineProps<{ term: Term; createPoll: CreatePoll }>();
 const recalls = reactive(
   listSittingMembers(term)
     .filter(({ account }) => account !== session.me?.id)
@@ -23,14 +19,14 @@ const recalls = reactive(
 );
 const chosenRecalls = computed(() => recalls.filter(({ isChosen }) => isChosen));
 
-const submit = (key: Form['key']): Promise<void> =>
-  createPoll(
-    {
-      purpose: 'recall',
-      recalls: chosenRecalls.value.map(({ member, grounds, annexes }) => ({ member, grounds, annexes: [...annexes] })),
-    },
-    key,
-  );
+function submit(key: Form['key']): Promise<void> {
+  const chosen = chosenRecalls.value.map(({ member, grounds, annexes }) => ({
+    member,
+    grounds,
+    annexes: [...annexes],
+  }));
+  return createPoll({ purpose: 'recall', recalls: chosen }, key);
+}
 </script>
 
 <template>

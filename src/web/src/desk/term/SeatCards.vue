@@ -8,21 +8,13 @@ import { t, type Bilingual } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { nameBuilding } from '../words.ts';
-import {
-  findMember,
-  listSittingMembers,
-  type Action,
-  type IsAllowed,
-  type Member,
-  type Outlook,
-  type Term,
-} from './term.ts';
+import { findMember, listSittingMembers, type Action, type Member, type TermView } from './term.ts';
 import { describeDeparture, describeStepIn, TEXTS } from './words.ts';
 
 /** The number of cards that fit in one row on a laptop. */
 const SEATS_IN_ROW = 7;
 
-const { term, outlook } = defineProps<{ community: string; term: Term; outlook: Outlook; isAllowed: IsAllowed }>();
+const { term, outlook } = defineProps<TermView>();
 defineEmits<{ act: [Action] }>();
 
 const members = computed(() => listSittingMembers(term));

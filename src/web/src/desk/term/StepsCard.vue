@@ -7,12 +7,12 @@ import { t } from '../../i18n/index.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { usePlace } from '../work.ts';
-import { findTaskAction, isTermTask, type Action, type IsAllowed, type Term } from './term.ts';
+import { findTaskAction, isTermTask, type Action, type TermView } from './term.ts';
 import { describeMoreSteps, TEXTS } from './words.ts';
 
 const INITIAL_TASK_COUNT = 3;
 
-const { term, isAllowed } = defineProps<{ term: Term; isAllowed: IsAllowed }>();
+const { term, isAllowed } = defineProps<TermView>();
 const emit = defineEmits<{ act: [Action] }>();
 const context = usePlace();
 const route = useRoute();

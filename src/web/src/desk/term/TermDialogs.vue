@@ -3,8 +3,8 @@
  * Shows the dialog for an action on the current term. The listeners for `close` and `done` are passed on to that
  * dialog.
  */
+import { computed } from 'vue';
 import type { Form } from '../../base/form.ts';
-import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import EventDialog from './EventDialog.vue';
@@ -14,27 +14,17 @@ import InviteDialog from './InviteDialog.vue';
 import MemberDialog from './MemberDialog.vue';
 import OfficesDialog from './OfficesDialog.vue';
 import RecallDialog from './RecallDialog.vue';
-import { findMember, type Action, type Outlook, type Term } from './term.ts';
+import { findMember, type Action, type CreatePoll, type TermView } from './term.ts';
 import { EVENTS, TEXTS } from './words.ts';
 
-const { community, term, createPoll } = defineProps<{
-  community: string;
-  /** Used in the text of an invitation. */
-  communityName: string;
-  term: Term;
-  outlook: Outlook;
-  action: Action;
-  createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
-}>();
+const { community, term, action, createPoll } = defineProps<TermView & { action: Action; createPoll: CreatePoll }>();
+const member = computed(() => ('member' in action ? action.member : undefined));
 
 const ELECTIONS = {
   by_election: { heading: TEXTS.byElection, description: TEXTS.byElectionHint },
   renewal: { heading: TEXTS.beginRenewal, description: TEXTS.renewalHint },
 };
-const startElection =
-  (purpose: keyof typeof ELECTIONS) =>
-  (key: Form['key']): Promise<void> =>
-    createPoll({ purpose }, key);
+const startElection = (purpose: keyof typeof ELECTIONS) => (key: Form['key']) => createPoll({ purpose }, key);
 const withdraw = (event: string) => (): Promise<unknown> =>
   api.DELETE('/api/v1/communities/{community}/terms/{term}/events/{event}', {
     params: { path: { community, term: term.id, event } },
@@ -44,41 +34,25 @@ const withdraw = (event: string) => (): Promise<unknown> =>
 <template>
   <OfficesDialog v-if="action.kind === 'offices'" :community="community" :term="term" />
   <InviteDialog
-    v-else-if="action.kind === 'invite'"
+    v-else-if="action.kind === 'invite' || action.kind === 'caretaker'"
     :community="community"
-    :community-name="communityName"
     :term="term"
-    :member="action.member"
-  />
-  <InviteDialog
-    v-else-if="action.kind === 'caretaker'"
-    :community="community"
-    :community-name="communityName"
-    :term="term"
+    :member="member"
   />
   <MemberDialog
-    v-else-if="action.kind === 'edit'"
+    v-else-if="action.kind === 'edit' || action.kind === 'add'"
     :community="community"
     :term="term"
     :today="outlook.today"
-    :member="action.member"
+    :member="member"
   />
-  <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term" :today="outlook.today" />
   <EventDialog
-    v-else-if="action.kind === 'leave'"
+    v-else-if="action.kind === 'leave' || action.kind === 'step_in'"
     :community="community"
     :term="term.id"
     :outlook="outlook"
     :member="action.member"
-    :preset-kind="action.cause"
-  />
-  <EventDialog
-    v-else-if="action.kind === 'step_in'"
-    :community="community"
-    :term="term.id"
-    :outlook="outlook"
-    :member="action.member"
-    preset-kind="stepped_in"
+    :preset-kind="action.kind === 'leave' ? action.cause : 'stepped_in'"
   />
   <RecallDialog v-else-if="action.kind === 'recall'" :term="term" :create-poll="createPoll" />
   <FormDialog

@@ -9,24 +9,10 @@ import { dayNamed } from '../calendar.ts';
 import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
 import PrintButton from '../parts/PrintButton.vue';
-import {
-  findMember,
-  listAlternates,
-  listSittingMembers,
-  type Action,
-  type IsAllowed,
-  type Outlook,
-  type Term,
-} from './term.ts';
+import { findMember, listAlternates, listSittingMembers, type Action, type Term, type TermView } from './term.ts';
 import { describeChanges, EVENTS, listNames, RULES, TEXTS } from './words.ts';
 
-const { term } = defineProps<{
-  community: string;
-  term: Term;
-  outlook: Outlook;
-  earlier: readonly Term[];
-  isAllowed: IsAllowed;
-}>();
+const { term } = defineProps<TermView & { earlier: readonly Term[] }>();
 defineEmits<{ act: [Action] }>();
 const alternates = computed(() => listAlternates(term));
 const events = computed(() => [...term.events].reverse());

@@ -13,7 +13,7 @@ import { linkTo } from '../link.ts';
 import PrintButton from '../parts/PrintButton.vue';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
-import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import DoubtDialog from './DoubtDialog.vue';
 import EnterDialog from './EnterDialog.vue';
 import { PROPOSALS } from './proposal-words.ts';
@@ -21,46 +21,40 @@ import ProposalsCard from './ProposalsCard.vue';
 import SeatCards from './SeatCards.vue';
 import StepsCard from './StepsCard.vue';
 import './term.css';
-import type { Action } from './term.ts';
+import type { Action, TermView } from './term.ts';
 import TermDialogs from './TermDialogs.vue';
 import TermFolds from './TermFolds.vue';
 import TermVerdict from './TermVerdict.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { community: communityWork, hasRole } = usePlace();
 const router = useRouter();
 /** An operator with no role in the community can confirm changes but cannot view the term. */
-const isOnlyOperator = computed(
-  () =>
-    session.me?.operator === true &&
-    !isInGroup(context.community.value) &&
-    !rolesIn(context.community.value).includes('supervisor'),
-);
+const isOnlyOperator = computed(() => session.me?.operator === true && !hasRole('chair', 'member', 'supervisor'));
 
+const communityParams = { params: { path: { community } } };
 const termsQuery = useQuery(async () =>
-  isOnlyOperator.value
-    ? []
-    : (await api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } })).items,
+  isOnlyOperator.value ? [] : (await api.GET('/api/v1/communities/{community}/terms', communityParams)).items,
 );
 const proposalsQuery = useQuery(
-  async () =>
-    (await api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } })).proposals,
+  async () => (await api.GET('/api/v1/communities/{community}/term-proposals', communityParams)).proposals,
 );
 
 const currentTerm = computed(() => termsQuery.value?.[0]);
+const view = computed((): TermView | undefined => {
+  const term = currentTerm.value;
+  return term?.outlook && { community, term, outlook: term.outlook, isAllowed };
+});
 const action = shallowRef<Action>();
 /** The id of the notice that the last dialog posted. */
 const postedNotice = shallowRef<string>();
-const printUrl = (notice: string): string => `/api/v1/communities/${community}/board/${notice}/print`;
 const listNotices = (): (string | undefined)[] => [
   currentTerm.value?.notice,
   ...(currentTerm.value?.events ?? []).map(({ notice }) => notice),
 ];
 
 function isAllowed(kind: Action['kind']): boolean {
-  const hasRole = (...roles: string[]): boolean =>
-    rolesIn(context.community.value).some((role) => roles.includes(role));
   if (kind === 'caretaker') return hasRole('supervisor');
   if (kind === 'offices' && currentTerm.value?.annulled) return false;
 
@@ -96,10 +90,7 @@ async function closeAndReload(): Promise<void> {
   action.value = undefined;
   await loadWork();
 
-  const current = context.community.value;
-  const mayStay =
-    current?.community === community &&
-    (isInGroup(current) || rolesIn(current).some((role) => role === 'supervisor' || role === 'operator'));
+  const mayStay = communityWork.value?.community === community && hasRole('chair', 'member', 'supervisor', 'operator');
   if (mayStay) await Promise.all([termsQuery.again(), proposalsQuery.again()]);
   else await router.push(linkTo(''));
 }
@@ -118,7 +109,7 @@ async function showPostedNotice(): Promise<void> {
   if (isWaiting) tell(PROPOSALS.submitted);
   else if (kind === 'withdraw') tell(TEXTS.eventWithdrawn);
   // If the user has no community left, the Today screen shows its own thank-you message.
-  else if (kind === 'hand_over' && context.community.value) tell(TEXTS.handedOver);
+  else if (kind === 'hand_over' && communityWork.value) tell(TEXTS.handedOver);
   if (postedNotice.value || isWaiting || kind === 'withdraw') window.scrollTo(0, 0);
 }
 </script>
@@ -137,35 +128,20 @@ async function showPostedNotice(): Promise<void> {
   <AskedPart v-if="!isOnlyOperator" v-slot="{ value }" :asked="termsQuery">
     <div v-if="postedNotice" class="panel good" role="status">
       <p>✓ {{ t(TEXTS.printNotices) }}</p>
-      <PrintButton :path="printUrl(postedNotice)" :name="t(TEXTS.printNotice)" main />
+      <PrintButton
+        :path="`/api/v1/communities/${community}/board/${postedNotice}/print`"
+        :name="t(TEXTS.printNotice)"
+        main
+      />
     </div>
-    <template v-if="currentTerm?.outlook">
-      <p v-if="currentTerm.election_warning" class="panel warn">
-        {{ t(ABOUT_ELECTION) }}{{ t(currentTerm.election_warning) }}
+    <template v-if="view">
+      <p v-if="view.term.election_warning" class="panel warn">
+        {{ t(ABOUT_ELECTION) }}{{ t(view.term.election_warning) }}
       </p>
-      <TermVerdict
-        :community="community"
-        :term="currentTerm"
-        :outlook="currentTerm.outlook"
-        :is-allowed="isAllowed"
-        @act="openDialog"
-      />
-      <SeatCards
-        :community="community"
-        :term="currentTerm"
-        :outlook="currentTerm.outlook"
-        :is-allowed="isAllowed"
-        @act="openDialog"
-      />
-      <StepsCard :term="currentTerm" :is-allowed="isAllowed" @act="openDialog" />
-      <TermFolds
-        :community="community"
-        :term="currentTerm"
-        :outlook="currentTerm.outlook"
-        :earlier="value.slice(1)"
-        :is-allowed="isAllowed"
-        @act="openDialog"
-      />
+      <TermVerdict v-bind="view" @act="openDialog" />
+      <SeatCards v-bind="view" @act="openDialog" />
+      <StepsCard v-bind="view" @act="openDialog" />
+      <TermFolds v-bind="view" :earlier="value.slice(1)" @act="openDialog" />
     </template>
     <section v-else class="card">
       <h2>{{ t(TEXTS.noCommittee) }}</h2>
@@ -189,11 +165,8 @@ async function showPostedNotice(): Promise<void> {
     @act="openDialog"
   />
   <TermDialogs
-    v-else-if="action && currentTerm?.outlook"
-    :community="community"
-    :community-name="context.community.value?.name ?? ''"
-    :term="currentTerm"
-    :outlook="currentTerm.outlook"
+    v-else-if="action && view"
+    v-bind="view"
     :action="action"
     :create-poll="createPoll"
     @close="closeAndReload"

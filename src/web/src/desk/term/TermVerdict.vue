@@ -9,16 +9,11 @@ import '../../base/styles/figures.css';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import DropMenu from '../frame/DropMenu.vue';
 import { linkTo } from '../link.ts';
-import { listSittingMembers, type Action, type IsAllowed, type Outlook, type Term } from './term.ts';
+import { listSittingMembers, type Action, type TermView } from './term.ts';
 import VerdictCard from './VerdictCard.vue';
 import { describeEnd, describeSitting, describeTimeLeft, TEXTS, VERDICTS } from './words.ts';
 
-const { term, outlook, isAllowed } = defineProps<{
-  community: string;
-  term: Term;
-  outlook: Outlook;
-  isAllowed: IsAllowed;
-}>();
+const { term, outlook, isAllowed } = defineProps<TermView>();
 defineEmits<{ act: [Action] }>();
 
 const note = computed((): Bilingual => {

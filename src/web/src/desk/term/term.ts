@@ -1,4 +1,5 @@
 /** The API's types for a committee's term, and helpers to read them. */
+import type { Form } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
 
 export type Term = Schema<'Term'>;
@@ -14,7 +15,16 @@ export type Action =
   | { readonly kind: 'leave'; readonly member: Member; readonly cause?: TermEvent['kind'] }
   | { readonly kind: 'withdraw'; readonly event: TermEvent };
 
+export type CreatePoll = (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
 export type IsAllowed = (kind: Action['kind']) => boolean;
+
+/** The props that the parts of the committee screen share. */
+export interface TermView {
+  readonly community: string;
+  readonly term: Term;
+  readonly outlook: Outlook;
+  readonly isAllowed: IsAllowed;
+}
 
 const OFFICE_ORDER: readonly Member['office'][] = ['director', 'deputy', 'member'];
 

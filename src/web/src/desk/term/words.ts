@@ -81,7 +81,6 @@ export const TEXTS = {
     '房号可以不填，系统会按姓名在名册里找。名册上对不上的，卖房不会自动发现。',
     'If you leave the flat blank, the name is looked up on the roll. Without a match, the service cannot detect when the member sells their flat.',
   ),
-  save: bilingual('保存', 'Save'),
   addMember: bilingual('登记别处补选的委员', 'Enter the winner of a by-election held elsewhere'),
   recordDeparture: bilingual('登记离任', 'Departure'),
   cause: bilingual('原因', 'Reason'),
