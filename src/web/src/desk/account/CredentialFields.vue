@@ -14,8 +14,7 @@ const { problem } = defineProps<{
   problem: Refused | undefined;
   codeError: string | undefined;
 }>();
-const password = defineModel<string>('password', { required: true });
-const code = defineModel<string>('code', { required: true });
+const credentials = defineModel<{ password: string; code: string }>({ required: true });
 
 const isPasswordWrong = computed<boolean>(() => problem?.code === 'sign_in_failed');
 
@@ -27,15 +26,15 @@ const TEXTS = {
 
 <template>
   <PasswordField
-    v-model="password"
+    v-model="credentials.password"
     :label="t(TEXTS.password)"
     :wrong="isPasswordWrong ? t(TEXTS.passwordWrong) : undefined"
     autocomplete="current-password"
   />
-  <AppCodeField v-if="factor === 'app'" v-model="code" />
+  <AppCodeField v-if="factor === 'app'" v-model="credentials.code" />
   <SmsCodeField
     v-else-if="factor === 'sms'"
-    v-model="code"
+    v-model="credentials.code"
     :label="t(CODE_LABEL)"
     :request="() => requestOwnCode()"
     :wrong="codeError"

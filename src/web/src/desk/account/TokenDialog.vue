@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Creates an API token and shows it once. */
-import { ref } from 'vue';
+import { reactive, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
@@ -31,8 +31,7 @@ const emit = defineEmits<{ close: []; made: [] }>();
 const name = ref('');
 const access = ref<AccessLevel>('readOnly');
 const lifetime = ref<(typeof LIFETIMES)[number]>('year');
-const password = ref('');
-const code = ref('');
+const credentials = reactive({ password: '', code: '' });
 const token = ref('');
 
 // The expiry is counted from a fixed time, so that a retry sends the same request.
@@ -50,7 +49,7 @@ const create = (): Promise<void> =>
         expires_at: new Date(openedAt + LIFETIME_DAYS[lifetime.value] * DAY).toISOString(),
       }),
     };
-    const body = { ...settings, password: password.value, ...(factor !== 'none' && { code: code.value }) };
+    const body = { ...settings, password: credentials.password, ...(factor !== 'none' && { code: credentials.code }) };
 
     token.value = (await api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body })).token;
     emit('made');
@@ -106,13 +105,7 @@ const TEXTS = {
         :choices="LIFETIMES.map((value) => ({ value, name: t(TOKEN_WORDS[value]) }))"
         :wrong="wrong['expires_at']"
       />
-      <CredentialFields
-        v-model:password="password"
-        v-model:code="code"
-        :factor="factor"
-        :problem="problem"
-        :code-error="wrong['code']"
-      />
+      <CredentialFields :model-value="credentials" :factor="factor" :problem="problem" :code-error="wrong['code']" />
       <FormActions :label="t(TEXTS.create)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>

@@ -21,7 +21,6 @@ const { community, poll, events, knownOffice, countedAt } = defineProps<{
   knownOffice: string;
   countedAt: string | undefined;
 }>();
-defineEmits<{ close: []; done: [] }>();
 
 const id = useId();
 const { fields, clear } = useDraft<{ event: OfficeEvent | ''; text: string }>(`dealing/${poll}/${events.join()}`, {
@@ -45,15 +44,7 @@ async function record(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog
-    v-slot="{ wrong }"
-    :heading="heading"
-    :button="t(TEXTS.record)"
-    :submit="record"
-    problem-below
-    @done="$emit('done')"
-    @close="$emit('close')"
-  >
+  <FormDialog v-slot="{ wrong }" :heading="heading" :button="t(TEXTS.record)" :submit="record" problem-below>
     <ChoiceField
       v-if="events.length > 1"
       v-model="fields.event"

@@ -135,6 +135,7 @@ async function beginPrinting(): Promise<void> {
 
 async function onMinutesSaved(): Promise<void> {
   const shouldPrint = minutesPurpose.value === 'to_print';
+  minutesPurpose.value = undefined;
   await filingQuery.again();
   if (shouldPrint) await printAll();
 }
@@ -285,7 +286,7 @@ async function onMinutesSaved(): Promise<void> {
       :minutes="filing.minutes"
       :version="filing.minutes_version"
       @close="minutesPurpose = undefined"
-      @changed="onMinutesSaved"
+      @done="onMinutesSaved"
     />
   </AskedPart>
   <SheetView v-if="printout" :html="printout.html" :name="printout.name" prints-at-once @close="printout = undefined" />

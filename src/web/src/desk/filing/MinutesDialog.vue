@@ -16,7 +16,6 @@ const { community, poll, minutes, version } = defineProps<{
   minutes: Schema<'Minutes'>;
   version: number;
 }>();
-const emit = defineEmits<{ close: []; changed: [] }>();
 const { fields, clear } = useDraft(`minutes/${poll}`, minutes);
 
 async function save(): Promise<void> {
@@ -27,20 +26,11 @@ async function save(): Promise<void> {
 
   clear();
   tell(TEXTS.saved);
-  emit('changed');
-  emit('close');
 }
 </script>
 
 <template>
-  <FormDialog
-    v-slot="{ wrong }"
-    :heading="t(TEXTS.minutes)"
-    :button="t(DESK_TEXTS.save)"
-    :submit="save"
-    problem-below
-    @close="$emit('close')"
-  >
+  <FormDialog v-slot="{ wrong }" :heading="t(TEXTS.minutes)" :button="t(DESK_TEXTS.save)" :submit="save" problem-below>
     <p>{{ t(TEXTS.minutesHint) }}</p>
     <TextField v-model="fields.host" :label="t(TEXTS.host)" :most="40" :wrong="wrong['host']" />
     <TextField v-model="fields.recorder" :label="t(TEXTS.recorder)" :most="40" :wrong="wrong['recorder']" />

@@ -7,8 +7,8 @@ import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
+import FormDialog from '../parts/FormDialog.vue';
 import { isCounted } from '../timeline/progress.ts';
-import ReasonDialog from '../roll/ReasonDialog.vue';
 import DealingDialog from './DealingDialog.vue';
 import FilesButton from './FilesButton.vue';
 import { findLastStep } from './verdict.ts';
@@ -130,13 +130,12 @@ async function remove(): Promise<void> {
         @close="recording = undefined"
         @done="showRecorded"
       />
-      <ReasonDialog
+      <FormDialog
         v-else
-        :heading="TEXTS.remove"
-        :note="TEXTS.removeNote"
-        :reasons="[{ value: 'mistake', name: TEXTS.remove }]"
-        :name="TEXTS.remove"
-        :act="remove"
+        :heading="t(TEXTS.remove)"
+        :warning="t(TEXTS.removeNote)"
+        :button="t(TEXTS.remove)"
+        :submit="remove"
         @close="idToRemove = ''"
       />
     </Teleport>

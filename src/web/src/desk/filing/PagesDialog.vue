@@ -14,7 +14,6 @@ const { community, poll, files, papers } = defineProps<{
   files: readonly File[];
   papers: readonly Paper[];
 }>();
-defineEmits<{ close: []; done: [] }>();
 
 const allKeys = papers.map(({ key }) => key);
 const ticked = ref<string[]>([]);
@@ -43,8 +42,6 @@ async function upload(): Promise<void> {
     :submit="upload"
     :disabled="ticked.length === 0"
     problem-below
-    @done="$emit('done')"
-    @close="$emit('close')"
   >
     <label v-for="{ key, name, note } in papers" :key="key" class="choice">
       <input v-model="ticked" type="checkbox" :value="key" />

@@ -4,13 +4,14 @@ import { reactive, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import { formatIssueNumber, type PersonalDetail } from '../../community/issues/issue.ts';
 import SharedDetailsField from '../../community/issues/SharedDetailsField.vue';
-import { bilingual, t } from '../../i18n/index.ts';
+import { t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { api } from '../client.ts';
 import { ON_PAPER, TEXTS as OBJECTION } from '../objections/words.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
+import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { TEXTS } from './words.ts';
 
@@ -28,12 +29,8 @@ async function submit(key: Form['key']): Promise<void> {
   });
 
   emit('done');
-  tell(
-    bilingual(
-      `${formatIssueNumber(number).zh}：${TEXTS.issueEntered.zh}`,
-      `${formatIssueNumber(number).en}: ${TEXTS.issueEntered.en}`,
-    ),
-  );
+  emit('close');
+  tell(labelled(formatIssueNumber(number), TEXTS.issueEntered));
   await loadWork();
 }
 </script>

@@ -5,6 +5,7 @@ import { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
@@ -25,8 +26,9 @@ import StatementPart from '../objections/StatementPart.vue';
 import { TEXTS as OBJECTION } from '../objections/words.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
+import { refuseFields } from '../validate.ts';
 import { DESK_TEXTS, listed } from '../words.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import IssueFollowUps from './IssueFollowUps.vue';
 import IssuePhoto from './IssuePhoto.vue';
 import PartyWarning from './PartyWarning.vue';
@@ -37,7 +39,7 @@ const { community, issue, isCompany } = defineProps<{ community: string; issue: 
 const emit = defineEmits<{ close: [isChanged: boolean]; done: [Issue] }>();
 
 const path = { community, issue: issue.number };
-const isChairOrMember = !isCompany && isInGroup(usePlace().community.value);
+const isChairOrMember = !isCompany && usePlace().isInGroup.value;
 /** The property company loses access once the issue is closed. */
 const canHandle = !isCompany || issue.state !== 'closed';
 const details = useQuery(async () =>
@@ -97,27 +99,20 @@ const { fields, clear } = useDraft<IssueFields>(`issue/${community}/${issue.numb
   speaker: isChairOrMember ? 'owners_committee' : 'residents_committee',
   closes: issue.state === 'closed',
 });
-const parties = computed(() =>
-  (Object.keys(PARTIES) as Party[])
-    .filter((party) => !issue.list || party !== 'property_company')
-    .map((value) => ({ value, name: t(PARTIES[value]) })),
-);
+const parties = computed(() => toChoices(PARTIES).filter(({ value }) => !issue.list || value !== 'property_company'));
 const { sending, problem, wrong, key, send } = useForm();
+
+const nameDetails = (all: readonly PersonalDetail[]) => listed(all.map((detail) => PERSONAL_DETAILS[detail]));
 
 function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
   if (isCompany) {
-    const hiddenDetails = (Object.keys(PERSONAL_DETAILS) as PersonalDetail[]).filter(
-      (detail) => !shares.includes(detail),
-    );
-    if (hiddenDetails.length === 0) return '';
-    return (
-      t(describeHidden(listed(hiddenDetails.map((detail) => PERSONAL_DETAILS[detail])))) +
-      (hiddenDetails.includes('contact') ? t(TEXTS.askCommittee) : '')
-    );
+    const hidden = (Object.keys(PERSONAL_DETAILS) as PersonalDetail[]).filter((detail) => !shares.includes(detail));
+    if (hidden.length === 0) return '';
+    return t(describeHidden(nameDetails(hidden))) + (hidden.includes('contact') ? t(TEXTS.askCommittee) : '');
   }
 
   if (issue.list) return '';
-  const names = listed(shares.map((detail) => PERSONAL_DETAILS[detail]));
+  const names = nameDetails(shares);
   const suffix =
     shares.length > 0
       ? bilingual(`，还有提出人的${names.zh}。`, `, and the reporter’s ${names.en}.`)
@@ -169,7 +164,7 @@ const publish = (): Promise<void> =>
     const fieldErrors = findEmptyTexts(texts);
     if (!fields.party) fieldErrors.push({ pointer: '/party', detail: t(OBJECTION.choose) });
     if (!fields.due) fieldErrors.push({ pointer: '/due', detail: t(OBJECTION.missing) });
-    if (fieldErrors.length > 0) throw new Refused('fields', t(FORM.fix), 422, 0, '', fieldErrors);
+    refuseFields(FORM.fix, fieldErrors);
 
     if (!isCompany) await saveAssignment();
     if (sendsReply) {

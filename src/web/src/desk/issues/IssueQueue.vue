@@ -6,22 +6,19 @@ import type { Schema } from '../../base/query.ts';
 import { formatIssueNumber } from '../../community/issues/issue.ts';
 import StateTag from '../../community/issues/StateTag.vue';
 import { PARTIES, TEXTS as PUBLIC } from '../../community/issues/words.ts';
-import { bilingual, t } from '../../i18n/index.ts';
+import { t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { api } from '../client.ts';
 import { TEXTS as OBJECTION } from '../objections/words.ts';
 import { tell } from '../told.ts';
+import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import IssueDialog from './IssueDialog.vue';
 import { TEXTS } from './words.ts';
 import './issues.css';
 
 type Issue = Schema<'HandledIssue'>;
-const {
-  community,
-  list = '',
-  isCompany = false,
-} = defineProps<{ community: string; list?: string; isCompany?: boolean }>();
+const { community, list, isCompany } = defineProps<{ community: string; list?: string; isCompany?: boolean }>();
 const emit = defineEmits<{ counted: [Schema<'IssueFigures'>] }>();
 
 const showsClosed = ref(false);
@@ -43,7 +40,7 @@ async function close(isChanged: boolean): Promise<void> {
 }
 async function showDone({ number }: Issue): Promise<void> {
   const outcome = isCompany ? TEXTS.replySent : TEXTS.issuePublished;
-  tell(bilingual(`${formatIssueNumber(number).zh}：${outcome.zh}`, `${formatIssueNumber(number).en}: ${outcome.en}`));
+  tell(labelled(formatIssueNumber(number), outcome));
   await close(true);
 }
 

@@ -36,9 +36,6 @@ const reloadCount = ref(0);
     v-if="showsEnterDialog"
     :community="community"
     @close="showsEnterDialog = false"
-    @done="
-      showsEnterDialog = false;
-      reloadCount += 1;
-    "
+    @done="reloadCount += 1"
   />
 </template>

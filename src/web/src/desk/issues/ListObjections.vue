@@ -35,10 +35,7 @@ const reloadCount = ref(0);
       :community="community"
       :list="list"
       @close="showsEnterDialog = false"
-      @done="
-        showsEnterDialog = false;
-        reloadCount += 1;
-      "
+      @done="reloadCount += 1"
     />
   </section>
 </template>

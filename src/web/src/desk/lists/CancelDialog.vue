@@ -11,7 +11,6 @@ import type { ListPath } from './list.ts';
 import { TEXTS } from './words.ts';
 
 const { path } = defineProps<{ path: ListPath; isOpenVote: boolean }>();
-defineEmits<{ close: []; done: [] }>();
 const reason = ref('');
 
 async function cancel(key: Form['key']): Promise<void> {
@@ -33,8 +32,6 @@ async function cancel(key: Form['key']): Promise<void> {
     :close-label="t(DESK_TEXTS.back)"
     danger
     problem-below
-    @done="$emit('done')"
-    @close="$emit('close')"
   >
     <p class="panel warn">{{ t(TEXTS.cancelNote) }} {{ isOpenVote ? t(TEXTS.cancelVoteNote) : '' }}</p>
     <TextField v-model="reason" :label="t(TEXTS.cancelReason)" :wrong="wrong['reason']" />

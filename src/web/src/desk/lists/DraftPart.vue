@@ -12,7 +12,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { findGaps } from '../next-vote/leftovers.ts';
-import ReasonDialog from '../roll/ReasonDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import type { ListPath, NamedList } from './list.ts';
@@ -83,13 +83,12 @@ async function remove(): Promise<void> {
     <ListContent :community="path.community" :list="list" />
   </section>
   <p v-if="mayAct && isShared(list.subject)" class="hint">{{ t(TEXTS.sharesLater) }}</p>
-  <ReasonDialog
+  <FormDialog
     v-if="isRemoving"
-    :heading="TEXTS.removeDraft"
-    :note="TEXTS.removeNote"
-    :reasons="[{ value: 'unwanted', name: TEXTS.removeDraft }]"
-    :name="TEXTS.removeDraft"
-    :act="remove"
+    :heading="t(TEXTS.removeDraft)"
+    :warning="t(TEXTS.removeNote)"
+    :button="t(TEXTS.removeDraft)"
+    :submit="remove"
     @close="isRemoving = false"
   />
 </template>

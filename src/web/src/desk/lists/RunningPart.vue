@@ -2,13 +2,14 @@
 /** Lets staff share a running consultation, follow its progress, enter paper forms, and close or cancel it. */
 import { ClipboardList } from 'lucide';
 import { computed, ref } from 'vue';
+import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { describeMajority } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
-import ReasonDialog from '../roll/ReasonDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
@@ -58,8 +59,8 @@ async function refresh(): Promise<void> {
   refreshCount.value += 1;
 }
 
-async function close(_: string, headers: Readonly<Record<string, string>>): Promise<void> {
-  await api.POST('/api/v1/communities/{community}/lists/{list}/close', { params: { path }, headers });
+async function close(key: Form['key']): Promise<void> {
+  await api.POST('/api/v1/communities/{community}/lists/{list}/close', { params: { path }, headers: key('over') });
   await onChanged();
   tell(TEXTS.listClosed);
   window.scrollTo(0, 0);
@@ -118,13 +119,12 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
     </FoldPart>
     <PaperDialog v-if="dialog === 'paper'" :path="path" :list="list" @entered="refresh" @close="dialog = undefined" />
   </AskedPart>
-  <ReasonDialog
+  <FormDialog
     v-if="dialog === 'close'"
-    :heading="TEXTS.closeList"
-    :note="TEXTS.closeNote(list.takes_lines)"
-    :reasons="[{ value: 'over', name: TEXTS.closeList }]"
-    :name="TEXTS.closeList"
-    :act="close"
+    :heading="t(TEXTS.closeList)"
+    :warning="t(TEXTS.closeNote(list.takes_lines))"
+    :button="t(TEXTS.closeList)"
+    :submit="close"
     @close="dialog = undefined"
   />
   <CancelDialog

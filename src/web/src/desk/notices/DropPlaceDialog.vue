@@ -11,7 +11,6 @@ import { TEXTS } from './board-words.ts';
 import type { Board } from './posting.ts';
 
 const { board } = defineProps<{ board: Board }>();
-defineEmits<{ close: []; done: [] }>();
 
 const reason = ref<string>('');
 
@@ -27,14 +26,7 @@ async function drop(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog
-    v-slot="{ wrong }"
-    :heading="t(labelled(TEXTS.drop, board.place))"
-    :submit="drop"
-    :button="t(TEXTS.drop)"
-    @close="$emit('close')"
-    @done="$emit('done')"
-  >
+  <FormDialog v-slot="{ wrong }" :heading="t(labelled(TEXTS.drop, board.place))" :submit="drop" :button="t(TEXTS.drop)">
     <p>{{ t(TEXTS.dropHint) }}</p>
     <TextField v-model="reason" :label="t(TEXTS.reason)" :most="100" :wrong="wrong['reason'] ?? wrong['place']" />
   </FormDialog>

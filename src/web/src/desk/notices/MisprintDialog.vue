@@ -23,7 +23,6 @@ const { poll, candidate, number } = defineProps<{
   /** The candidate's number on the ballot. */
   number: number;
 }>();
-defineEmits<{ close: [] }>();
 
 const TEXTS = {
   heading: bilingual('名字印错了', 'Misprinted name'),
@@ -76,12 +75,7 @@ async function draftCorrection(): Promise<void> {
 </script>
 
 <template>
-  <FormDialog
-    :heading="t(labelled(TEXTS.heading, candidate.name))"
-    :submit="draftCorrection"
-    :button="t(TEXTS.draft)"
-    @close="$emit('close')"
-  >
+  <FormDialog :heading="t(labelled(TEXTS.heading, candidate.name))" :submit="draftCorrection" :button="t(TEXTS.draft)">
     <p>{{ t(TEXTS.hint) }}</p>
     <TextField v-model="name" :label="t(TEXTS.name)" :most="40" />
   </FormDialog>

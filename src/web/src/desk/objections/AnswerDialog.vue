@@ -17,6 +17,7 @@ import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FormActions from '../parts/FormActions.vue';
 import { addressOf } from '../roll/flats.ts';
+import { refuseFields } from '../validate.ts';
 import { labelled } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import {
@@ -32,7 +33,7 @@ import CastDetails from './CastDetails.vue';
 import FindingFields from './FindingFields.vue';
 import RejectionWarning from './RejectionWarning.vue';
 import StatementPart from './StatementPart.vue';
-import { FOLLOW_UP_HINTS, TEXTS } from './words.ts';
+import { FOLLOW_UP_HINTS, nameObjection, TEXTS } from './words.ts';
 
 const { community, poll, objection, canAnswer } = defineProps<{
   community: string;
@@ -67,10 +68,7 @@ const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, toAn
 const otherNumbers = ref('');
 const { sending, problem, wrong, send } = useForm();
 const choices = computed(() => DECISIONS.map((value) => ({ value, name: t(NAMES[value] ?? TEXTS.decision) })));
-const heading = computed(() => {
-  const about = ABOUT[objection.about] ?? TEXTS.heading;
-  return t(bilingual(`第 ${objection.number} 号：${about.zh}`, `No. ${objection.number}: ${about.en}`));
-});
+const heading = computed(() => t(labelled(nameObjection(objection.number), ABOUT[objection.about] ?? TEXTS.heading)));
 
 async function reloadObjection(): Promise<void> {
   const all = await readAll('/api/v1/communities/{community}/polls/{poll}/objections', { path: { community, poll } });
@@ -85,15 +83,16 @@ const publish = (): Promise<void> =>
     const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
     const problems = [...validateAnswer(fields, objection.late)];
     if (!numbers) problems.push({ pointer: '/numbers', detail: t(TEXTS.numbersWrong) });
-    if (problems.length > 0) throw new Refused('fields', t(OBJECTION_TEXTS.fix), 422, 0, '', problems);
+    refuseFields(OBJECTION_TEXTS.fix, problems);
 
     // Answer this objection first. The server rejects text that identifies this objector, and such text must not be
     // published under the other objections either.
     const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
+    const answer = toAnswer(fields, objection.late);
     try {
       await api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
         params,
-        body: toAnswer(fields, objection.late),
+        body: answer,
       });
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'stale') await reloadObjection();
@@ -101,12 +100,9 @@ const publish = (): Promise<void> =>
     }
 
     if (numbers?.length) {
-      const body = { numbers, answer: toAnswer(fields, objection.late) };
+      const request = { params: { path: { community, poll } }, body: { numbers, answer } };
       try {
-        await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {
-          params: { path: { community, poll } },
-          body,
-        });
+        await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', request);
       } catch (reason) {
         // Load the new version, so that a retry can replace the answer that was just saved.
         await reloadObjection();

@@ -3,7 +3,7 @@
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { bilingual, t } from '../../i18n/index.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { loadAnswers } from '../news/load.ts';
@@ -14,13 +14,13 @@ import ListFrame from '../parts/ListFrame.vue';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { tell } from '../told.ts';
-import { COLON } from '../words.ts';
+import { COLON, labelled } from '../words.ts';
 import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
 import type { Objection } from './answer.ts';
 import AnswerDialog from './AnswerDialog.vue';
 import ObjectionTable from './ObjectionTable.vue';
 import PaperDialog from './PaperDialog.vue';
-import { TEXTS } from './words.ts';
+import { nameObjection, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
@@ -28,12 +28,10 @@ const context = usePlace();
 const canAnswer = computed(() => isInGroup(context.community.value));
 
 /** The task from the Today screen provides the deadline and explains which step the open objections block. */
-const task = computed(() =>
-  tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'objections' && entry.poll === poll),
-);
-const rulingTask = computed(() =>
-  tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'propose_ruling' && entry.poll === poll),
-);
+const findTask = (kind: string) =>
+  tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === kind && entry.poll === poll);
+const task = computed(() => findTask('objections'));
+const rulingTask = computed(() => findTask('propose_ruling'));
 const route = useRoute();
 const showsAnswered = computed(() => route.query['state'] === 'answered');
 
@@ -44,21 +42,19 @@ const selectedObjection = shallowRef<Objection>();
 /** Used as the list's `key`, so that it reloads after each change. */
 const refreshCount = ref(0);
 const answeredTopic = ref<string>('');
-async function onAnswered(): Promise<void> {
-  answeredTopic.value = selectedObjection.value?.about ?? '';
-  const number = selectedObjection.value?.number ?? 0;
+const isPaperDialogOpen = ref(false);
+
+async function showSaved(number: number, outcome: Bilingual): Promise<void> {
   selectedObjection.value = undefined;
+  isPaperDialogOpen.value = false;
   refreshCount.value += 1;
-  tell(bilingual(`第 ${number} 号：${TEXTS.done.zh}`, `No. ${number}: ${TEXTS.done.en}`));
+  tell(labelled(nameObjection(number), outcome));
   await loadWork();
 }
 
-const isPaperDialogOpen = ref(false);
-async function showEntered(number: number): Promise<void> {
-  isPaperDialogOpen.value = false;
-  refreshCount.value += 1;
-  tell(bilingual(`第 ${number} 号：${TEXTS.entered.zh}`, `No. ${number}: ${TEXTS.entered.en}`));
-  await loadWork();
+function showAnswered({ about, number }: Objection): Promise<void> {
+  answeredTopic.value = about;
+  return showSaved(number, TEXTS.done);
 }
 </script>
 
@@ -101,15 +97,19 @@ async function showEntered(number: number): Promise<void> {
   </ListFrame>
   <p class="hint">{{ t(TEXTS.looks) }}</p>
   <FoldPart :title="t(TEXTS.holdsWhat)"><p>{{ t(TEXTS.holds) }}</p></FoldPart>
-  <PaperDialog v-if="isPaperDialogOpen" :poll="poll" @close="isPaperDialogOpen = false" @done="showEntered" />
+  <PaperDialog
+    v-if="isPaperDialogOpen"
+    :poll="poll"
+    @close="isPaperDialogOpen = false"
+    @done="showSaved($event, TEXTS.entered)"
+  />
   <AnswerDialog
     v-if="selectedObjection"
     :key="selectedObjection.number"
-    :community="community"
-    :poll="poll"
+    v-bind="path"
     :objection="selectedObjection"
     :can-answer="canAnswer"
     @close="selectedObjection = undefined"
-    @done="onAnswered"
+    @done="showAnswered(selectedObjection)"
   />
 </template>

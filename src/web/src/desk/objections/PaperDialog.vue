@@ -13,7 +13,7 @@ import FormDialog from '../parts/FormDialog.vue';
 import { ON_PAPER, TEXTS } from './words.ts';
 
 const { poll } = defineProps<{ poll: string }>();
-const emit = defineEmits<{ close: []; done: [number: number] }>();
+const emit = defineEmits<{ done: [number: number] }>();
 const fields = reactive({ about: '', ...emptyStatement() });
 
 async function submit(key: Form['key']): Promise<void> {
@@ -36,7 +36,6 @@ async function submit(key: Form['key']): Promise<void> {
     :button="t(TEXTS.enterSave)"
     novalidate
     problem-below
-    @close="$emit('close')"
   >
     <ChoiceField
       v-model="fields.about"

@@ -156,3 +156,5 @@ export const FOLLOW_UP_HINTS: Readonly<Partial<Record<ObjectionTopic, Bilingual>
     'If it is upheld, publish a correction under “Notices”.',
   ),
 };
+
+export const nameObjection = (number: number): Bilingual => bilingual(`第 ${number} 号`, `No. ${number}`);

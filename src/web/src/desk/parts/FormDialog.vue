@@ -11,6 +11,8 @@ const { submit } = defineProps<{
   heading: string;
   hint?: string | undefined;
   icon?: IconNode | undefined;
+  /** Explains the consequences, above the fields. */
+  warning?: string;
   /** The label of the submit button. */
   button: string;
   /** Replaces "Cancel" as the label of the button that closes the dialog. */
@@ -47,6 +49,7 @@ const submitForm = (): Promise<void> =>
     <!-- The dialog may be nested in another form, which must not receive the event. -->
     <form :novalidate="novalidate" @submit.prevent.stop="submitForm">
       <FormProblem v-if="!problemBelow && !customProblem" :problem="problem" />
+      <p v-if="warning" class="panel warn">{{ warning }}</p>
       <slot :wrong="wrong" :problem="problem" :sending="sending" />
       <FormProblem v-if="problemBelow" :problem="problem" />
       <div class="actions">

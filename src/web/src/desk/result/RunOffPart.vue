@@ -2,12 +2,13 @@
 /** Offers a run-off when no option has won. Only the chair can start it. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
+import type { Form } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import type { Result } from '../../public/result/shape.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
-import ReasonDialog from '../roll/ReasonDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { RUN_OFF } from './words.ts';
@@ -23,10 +24,10 @@ const mayStart = computed(() => poll.state !== 'counted' && rolesIn(context.comm
 const isOpen = ref(false);
 
 const router = useRouter();
-async function startRunOff(_: string, header: Readonly<Record<string, string>>): Promise<void> {
+async function startRunOff(key: Form['key']): Promise<void> {
   const { community } = poll;
   const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/run-off', {
-    params: { path: { community, poll: poll.id }, header },
+    params: { path: { community, poll: poll.id }, header: key('run-off') },
   });
 
   await loadWork();
@@ -43,13 +44,12 @@ async function startRunOff(_: string, header: Readonly<Record<string, string>>):
     </p>
     <button v-if="mayStart" type="button" class="button main" @click="isOpen = true">{{ t(RUN_OFF.begin) }}</button>
     <p v-else class="soft">{{ t(poll.state === 'counted' ? RUN_OFF.afterPublishing : RUN_OFF.chairOnly) }}</p>
-    <ReasonDialog
+    <FormDialog
       v-if="isOpen"
-      :heading="RUN_OFF.begin"
-      :note="RUN_OFF.note"
-      :reasons="[{ value: 'no_decision', name: RUN_OFF.heading }]"
-      :name="RUN_OFF.begin"
-      :act="startRunOff"
+      :heading="t(RUN_OFF.begin)"
+      :warning="t(RUN_OFF.note)"
+      :button="t(RUN_OFF.begin)"
+      :submit="startRunOff"
       @close="isOpen = false"
     />
   </section>

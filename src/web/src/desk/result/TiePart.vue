@@ -2,6 +2,7 @@
 /** Resolves a tie by drawing lots or holding a revote, as the poll's rules require. */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
+import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -14,7 +15,7 @@ import NewsButton from '../news/NewsButton.vue';
 import { describeTieLot } from '../news/texts.ts';
 import { TEXTS as LOT } from '../nominations/list-words.ts';
 import LotDialog from '../nominations/LotDialog.vue';
-import ReasonDialog from '../roll/ReasonDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import { listPolls } from '../polls.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { TIE } from './words.ts';
@@ -69,9 +70,9 @@ function showLot(): void {
 }
 
 const router = useRouter();
-async function beginRevote(_: string, header: Readonly<Record<string, string>>): Promise<void> {
+async function beginRevote(key: Form['key']): Promise<void> {
   const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/revote', {
-    params: { ...params, header },
+    params: { ...params, header: key('tie') },
   });
   await loadWork();
   await router.push(linkTo('', community, id));
@@ -115,13 +116,12 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
         </button>
       </template>
     </AskedPart>
-    <ReasonDialog
+    <FormDialog
       v-if="openDialog === 'revote'"
-      :heading="TIE.revote"
-      :note="TIE.revoteNote"
-      :reasons="[{ value: 'tie', name: TIE.heading }]"
-      :name="TIE.revote"
-      :act="beginRevote"
+      :heading="t(TIE.revote)"
+      :warning="t(TIE.revoteNote)"
+      :button="t(TIE.revote)"
+      :submit="beginRevote"
       @close="openDialog = undefined"
     />
     <LotDialog

@@ -85,11 +85,10 @@ async function uploadOrder(event: Event): Promise<void> {
     v-if="isConfirming"
     :heading="t(RULING_NAMES[proposal.kind])"
     :hint="t(TEXTS.confirmHint)"
+    :warning="t(EFFECTS[proposal.kind])"
     :button="t(TEXTS.confirm)"
     :close-label="t(DESK_TEXTS.back)"
     :submit="confirm"
     @close="isConfirming = false"
-  >
-    <p class="panel warn">{{ t(EFFECTS[proposal.kind]) }}</p>
-  </FormDialog>
+  />
 </template>

@@ -5,7 +5,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api } from '../client.ts';
-import ReasonDialog from '../roll/ReasonDialog.vue';
+import FormDialog from '../parts/FormDialog.vue';
 import FindForm from './FindForm.vue';
 import { findCommunities, type Office } from './offices.ts';
 import { TEXTS } from './words.ts';
@@ -94,13 +94,12 @@ async function moveCommunity(): Promise<void> {
       </template>
       <template #none><p class="empty">{{ t(searchText ? TEXTS.noMatch : TEXTS.noCommunity) }}</p></template>
     </MoreRows>
-    <ReasonDialog
+    <FormDialog
       v-if="communityToMove"
-      :heading="bilingual(communityToMove.name, communityToMove.name)"
-      :note="describeMove(communityToMove)"
-      :reasons="[{ value: 'move', name: moveButtonLabel(communityToMove) }]"
-      :name="moveButtonLabel(communityToMove)"
-      :act="moveCommunity"
+      :heading="communityToMove.name"
+      :warning="t(describeMove(communityToMove))"
+      :button="t(moveButtonLabel(communityToMove))"
+      :submit="moveCommunity"
       @close="communityToMove = undefined"
     />
   </section>

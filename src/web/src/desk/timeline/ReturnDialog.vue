@@ -20,7 +20,6 @@ const { community, poll, version, earlier } = defineProps<{
   earlier: readonly EarlierState[];
   answersPetition: boolean;
 }>();
-const emit = defineEmits<{ close: []; done: [] }>();
 const to = ref<EarlierState | ''>(earlier.length === 1 ? (earlier[0] ?? '') : '');
 const reason = ref('');
 const isCancelling = computed(() => earlier.length === 0);
@@ -35,7 +34,6 @@ async function submit(): Promise<void> {
       params,
       body: { to: to.value, reason: reason.value },
     });
-  emit('done');
 }
 </script>
 
@@ -47,7 +45,6 @@ async function submit(): Promise<void> {
     danger
     :close-label="t(DESK_TEXTS.back)"
     :submit="submit"
-    @close="$emit('close')"
   >
     <p v-if="problem?.code === 'ruling_needed'">
       <RouterLink :to="linkTo('result', community, poll)">{{ t(TEXTS.cancelByRuling) }}</RouterLink>

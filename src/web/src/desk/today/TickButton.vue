@@ -10,7 +10,7 @@ import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { TaskLine } from './tasks.ts';
 
-const ReasonDialog = defineAsyncComponent(() => import('../roll/ReasonDialog.vue'));
+const FormDialog = defineAsyncComponent(() => import('../parts/FormDialog.vue'));
 
 const { line } = defineProps<{ line: TaskLine; isMain?: boolean }>();
 const ROUTE = '/api/v1/communities/{community}/duties/{duty}/{subject}/tick';
@@ -52,12 +52,11 @@ async function markAsDone(): Promise<void> {
   </button>
   <!-- Rendered outside the highlighted row, so that it does not inherit the row's styles. -->
   <Teleport v-if="showsConfirmation" to="#content">
-    <ReasonDialog
-      :heading="line.task.title"
-      :note="note"
-      :reasons="[{ value: 'done', name: TEXTS.confirm }]"
-      :name="TEXTS.confirm"
-      :act="markAsDone"
+    <FormDialog
+      :heading="t(line.task.title)"
+      :warning="t(note)"
+      :button="t(TEXTS.confirm)"
+      :submit="markAsDone"
       @close="showsConfirmation = false"
     />
   </Teleport>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Sets up an authenticator app, and then shows its recovery codes once. */
-import { ref } from 'vue';
+import { reactive, ref } from 'vue';
 import CodeField from '../../../base/CodeField.vue';
 import { useForm } from '../../../base/form.ts';
 import QrCode from '../../../base/QrCode.vue';
@@ -23,8 +23,7 @@ const account = useQuery(() => api.GET('/api/v1/me'));
 const appKey = generateKey();
 const groupedKey = appKey.replace(/.{4}(?=.)/g, '$& ');
 const appCode = ref('');
-const password = ref('');
-const code = ref('');
+const credentials = reactive({ password: '', code: '' });
 const recoveryCodes = ref('');
 const { sending, problem, wrong, key, send } = useForm();
 
@@ -33,8 +32,8 @@ const add = (): Promise<void> =>
     const body = {
       key: appKey,
       app_code: appCode.value,
-      password: password.value,
-      ...(factor === 'sms' && { code: code.value }),
+      password: credentials.password,
+      ...(factor === 'sms' && { code: credentials.code }),
     };
     const added = await api.POST('/api/v1/me/authenticator', { params: { header: key(appKey) }, body });
     recoveryCodes.value = added.recovery_codes.join('\n');
@@ -61,13 +60,7 @@ const add = (): Promise<void> =>
         <code>{{ groupedKey }}</code>
       </p>
       <CodeField v-model="appCode" :label="t(TEXTS.appCode)" :most="40" is-numeric is-one-time />
-      <CredentialFields
-        v-model:password="password"
-        v-model:code="code"
-        :factor="factor"
-        :problem="problem"
-        :code-error="wrong['code']"
-      />
+      <CredentialFields :model-value="credentials" :factor="factor" :problem="problem" :code-error="wrong['code']" />
       <FormActions :label="t(TEXTS.confirm)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>

@@ -32,5 +32,5 @@ function close(): void {
     </template>
   </section>
   <AddDialog v-if="dialog === 'add'" :factor="findSecondFactor(security)" @close="close" />
-  <RemoveDialog v-if="dialog === 'remove'" @close="close" />
+  <RemoveDialog v-if="dialog === 'remove'" @close="close" @done="close" />
 </template>
