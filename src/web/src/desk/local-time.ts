@@ -2,6 +2,8 @@
  * Converts between the API's RFC 3339 timestamps and the Beijing date and time that users enter. Midnight at the end of
  * a day is shown as 24:00.
  */
+import { serviceNow } from '../base/service.ts';
+
 export const BEIJING = 8 * 3_600_000;
 export const DAY = 86_400_000;
 
@@ -13,6 +15,11 @@ export interface LocalTime {
 }
 
 const dayOf = (millis: number): string => new Date(millis).toISOString().slice(0, 10);
+
+/** Returns the day in Beijing at a time in milliseconds, such as `2027-03-27`. */
+export const toLocalDay = (millis: number): string => dayOf(millis + BEIJING);
+
+export const findToday = (): string => toLocalDay(serviceNow());
 
 /** If `isEnd` is set, midnight becomes 24:00 on the previous day. */
 export function toLocal(time: string, isEnd = false): LocalTime {

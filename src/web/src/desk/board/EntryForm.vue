@@ -3,7 +3,6 @@
 import { Stamp } from 'lucide';
 import { computed, ref, useId, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { Refused } from '../../base/api.ts';
 import {
   describePeriod,
   ACCOUNT_FIGURES,
@@ -13,14 +12,13 @@ import {
   type EntryKind,
 } from '../../base/board.ts';
 import { CONVENERS } from '../../base/conveners.ts';
-import { day } from '../../base/figures.ts';
+import { dayNamed } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { describeRelay } from '../../base/relay.ts';
-import { serviceNow } from '../../base/service.ts';
 import { describeExcess } from '../../base/settlement.ts';
 import { t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
@@ -30,12 +28,14 @@ import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
-import { toLocal } from '../local-time.ts';
+import { findToday } from '../local-time.ts';
 import { addDays } from '../meetings/meeting.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
 import { readProgress } from '../timeline/progress.ts';
+import { refuseFields } from '../validate.ts';
+import { DESK_TEXTS } from '../words.ts';
 import { loadWork, usePlace } from '../work.ts';
 import './board.css';
 import {
@@ -168,7 +168,7 @@ const excess = computed(() => settlement.value && describeExcess(settlement.valu
 watch([() => fields.finalSum, () => fields.work], () => (fields.isAboveVote = false));
 
 const parts = computed(() => {
-  const date = day(new Date(serviceNow()).toISOString()).zh;
+  const date = dayNamed(findToday()).zh;
   const entry = {
     ...body.value,
     text: fields.text,
@@ -185,17 +185,14 @@ const personalNumbers = ref<string[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 const preview = (): Promise<void> =>
   send(async () => {
-    const errors = Object.entries(
-      validateEntry(fields, repair.value, lastAccounts, toLocal(new Date(serviceNow()).toISOString()).day),
-    );
+    const errors = Object.entries(validateEntry(fields, repair.value, lastAccounts, findToday()));
     const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: t(message) }));
-    if (fieldErrors.length > 0) throw new Refused('fields', t(FORM.fix), 422, 0, '', fieldErrors);
+    refuseFields(FORM.fix, fieldErrors);
 
     if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
-    const words = { text: `${fields.title}\n${fields.text}` };
     const found = await api.POST('/api/v1/communities/{community}/board/preview', {
       params: { path: { community } },
-      body: words,
+      body: { text: `${fields.title}\n${fields.text}` },
     });
     personalNumbers.value = found.numbers;
     showsPreview.value = true;
@@ -222,13 +219,7 @@ const post = (): Promise<void> =>
 <template>
   <form class="card entry-form" @submit.prevent="preview">
     <p v-if="entryToCorrect" class="panel">
-      {{
-        t(
-          entryToCorrect.content
-            ? TEXTS.correctionNote(entryToCorrect.number)
-            : TEXTS.repostNote(entryToCorrect.number),
-        )
-      }}
+      {{ t((entryToCorrect.content ? TEXTS.correctionNote : TEXTS.repostNote)(entryToCorrect.number)) }}
     </p>
     <div v-else class="field">
       <label :for="`${id}-kind`">{{ t(TEXTS.kind) }}</label>
@@ -338,7 +329,7 @@ const post = (): Promise<void> =>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button class="button main">{{ t(TEXTS.previewEntry) }}</button>
-      <RouterLink class="button" :to="linkTo('board', community)" @click="clear">{{ t(TEXTS.cancel) }}</RouterLink>
+      <RouterLink class="button" :to="linkTo('board', community)" @click="clear">{{ t(DESK_TEXTS.cancel) }}</RouterLink>
     </div>
   </form>
 

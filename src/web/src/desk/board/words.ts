@@ -115,7 +115,6 @@ export const TEXTS = {
   ),
   postEntry: bilingual('发布', 'Post it'),
   backToForm: bilingual('回去修改', 'Go back'),
-  cancel: bilingual('取消', 'Cancel'),
   entryPosted: bilingual(
     '已发布到小区主页。请打印、盖章，贴到小区的公告栏。',
     'Published on the community page. Now print it, stamp it and post it on the notice board.',

@@ -4,11 +4,10 @@ import { computed, ref, useId } from 'vue';
 import type { Form } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { fromLocal, toLocal } from '../local-time.ts';
+import { findToday, fromLocal, toLocal } from '../local-time.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { EVENTS, TEXTS, type OfficeEvent } from './words.ts';
 
@@ -28,7 +27,7 @@ const { fields, clear } = useDraft<{ event: OfficeEvent | ''; text: string }>(`d
   text: '',
 });
 const office = ref(knownOffice);
-const date = ref(toLocal(new Date(serviceNow()).toISOString()).day);
+const date = ref(findToday());
 /** Only a request for a document can be dated before the count. */
 const firstDay = computed(() => (countedAt && fields.event !== 'asked' ? toLocal(countedAt).day : undefined));
 const choices = computed(() => events.map((value) => ({ value, name: t(EVENTS[value].name) })));

@@ -16,11 +16,11 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download } from '../client.ts';
+import { api } from '../client.ts';
 import { SCANS } from '../documents.ts';
+import { saveDownload } from '../file.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
-import { saveBytes } from '../file.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -84,9 +84,7 @@ const refresh = (): Promise<void> => filingQuery.again();
 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
-  send(async () =>
-    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), t(TEXTS.fileName)),
-  );
+  send(() => saveDownload(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`, t(TEXTS.fileName)));
 
 const missingPapers = computed(
   () =>

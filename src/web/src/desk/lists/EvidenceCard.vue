@@ -5,8 +5,7 @@ import { useForm } from '../../base/form.ts';
 import { toQueryString } from '../../base/query.ts';
 import { describeProvedFrom, TEXTS as PUBLIC } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
-import { download } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { saveDownload } from '../file.ts';
 import { listFileUrl, type ListPath, type NamedList } from './list.ts';
 import { TEXTS } from './words.ts';
 
@@ -14,9 +13,7 @@ const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const evidenceStartNote = computed(() => describeProvedFrom(list));
 const { sending, problem, send } = useForm();
 const saveFullEvidence = (): Promise<void> =>
-  send(async () =>
-    saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${t(TEXTS.evidenceFile)}.zip`),
-  );
+  send(() => saveDownload(listFileUrl(path, 'evidence.zip'), `${list.title} ${t(TEXTS.evidenceFile)}.zip`));
 </script>
 
 <template>

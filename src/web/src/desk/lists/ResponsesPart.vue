@@ -7,8 +7,8 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { api } from '../client.ts';
+import { saveScan } from '../file.ts';
 import ListTable from '../parts/ListTable.vue';
 import { labelled } from '../words.ts';
 import { formatUnits } from './households.ts';
@@ -21,11 +21,8 @@ const responsesQuery = useQuery(() =>
 );
 
 const { sending, problem, send } = useForm();
-const saveScan = (scan: string, name: string): Promise<void> =>
-  send(async () => {
-    const file = await download(listFileUrl(path, `scans/${scan}`));
-    saveBytes(file, `${name}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
-  });
+const save = (scan: string, name: string): Promise<void> =>
+  send(() => saveScan(listFileUrl(path, `scans/${scan}`), name));
 </script>
 
 <template>
@@ -57,7 +54,7 @@ const saveScan = (scan: string, name: string): Promise<void> =>
             type="button"
             class="small-button"
             :disabled="sending"
-            @click="saveScan(response.scan, formatUnits(response.units).zh)"
+            @click="save(response.scan, formatUnits(response.units).zh)"
           >
             {{ t(TEXTS.scan) }}
           </button>

@@ -5,9 +5,8 @@ import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import { describeMajority, TEXTS as PUBLIC } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
-import { download } from '../client.ts';
 import { saveDraft } from '../draft.ts';
-import { saveBytes, saveSheet } from '../file.ts';
+import { saveDownload, saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import PrintButton from '../parts/PrintButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -23,8 +22,7 @@ const router = useRouter();
 const { sending, problem, send } = useForm();
 const saveXlsx = (): Promise<void> =>
   send(() => saveSheet(listFileUrl(path, 'table.xlsx'), `${list.title} ${t(TEXTS.table)}`));
-const saveCsv = (): Promise<void> =>
-  send(async () => saveBytes(await download(listFileUrl(path, 'table.csv')), `${list.title}.csv`));
+const saveCsv = (): Promise<void> => send(() => saveDownload(listFileUrl(path, 'table.csv'), `${list.title}.csv`));
 
 function copyToNewDraft(): void {
   saveDraft(draftKey(path.community), toListFields(list));

@@ -1,12 +1,11 @@
 /** Converts the date on a paper form into the timestamp that the service needs. */
-import { fromLocal, toLocal } from '../local-time.ts';
+import { fromLocal, toLocalDay } from '../local-time.ts';
 
 interface Period {
   readonly opens_at: string;
   readonly closes_at: string;
 }
 
-const toLocalDay = (millis: number): string => toLocal(new Date(millis).toISOString()).day;
 const latestSigningTime = ({ closes_at: until }: Period, limit: number): number =>
   Math.min(limit, Date.parse(until) - 1000);
 

@@ -11,12 +11,12 @@ import { dayNamed } from '../calendar.ts';
 import { api } from '../client.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
+import { findToday } from '../local-time.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { labelled } from '../words.ts';
 import { isInGroup, usePlace } from '../work.ts';
-import { findToday } from './meeting.ts';
 import './meetings.css';
 import { readAttendance } from './requests.ts';
 import {

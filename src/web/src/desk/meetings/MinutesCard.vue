@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import { api, download } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { saveDownload } from '../file.ts';
 import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import PrintButton from '../parts/PrintButton.vue';
@@ -55,15 +55,10 @@ async function startAssemblyPoll(text: string): Promise<void> {
 
 const { sending, problem, send } = useForm();
 const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
-  send(async () =>
-    saveBytes(
-      await download(`${meetingApiPath}/scans/${id}`),
-      `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`,
-    ),
+  send(() =>
+    saveDownload(`${meetingApiPath}/scans/${id}`, `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`),
   );
-
-const downloadEvidence = (): Promise<void> =>
-  send(async () => saveBytes(await download(`${meetingApiPath}/evidence`), 'evidence.zip'));
+const downloadEvidence = (): Promise<void> => send(() => saveDownload(`${meetingApiPath}/evidence`, 'evidence.zip'));
 
 const removeScan = (file: string): Promise<void> =>
   send(async () => {

@@ -1,14 +1,11 @@
 /** Types for committee meetings, and the calculations that their forms do without asking the service. */
 import type { Schema } from '../../base/query.ts';
-import { serviceNow } from '../../base/service.ts';
-import { DAY, toLocal } from '../local-time.ts';
+import { DAY } from '../local-time.ts';
 
 export type Meeting = Schema<'CommitteeMeeting'>;
 export type Verdict = Schema<'MeetingResolution'>['verdict'];
 
 export type Answer = 'agreed' | 'opposed' | 'abstained';
-
-export const findToday = (): string => toLocal(new Date(serviceNow()).toISOString()).day;
 
 export const addDays = (day: string, days: number): string =>
   new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);

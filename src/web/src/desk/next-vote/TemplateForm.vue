@@ -2,11 +2,10 @@
 /** Shows a field for each placeholder in a template, next to a preview of the resulting text. */
 import { computed, ref } from 'vue';
 import TextField from '../../base/parts/TextField.vue';
-import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import AmountField from '../items/AmountField.vue';
 import { majorityOf } from '../items/subjects.ts';
-import { toLocal } from '../local-time.ts';
+import { findToday } from '../local-time.ts';
 import './next-vote.css';
 import { fillIn, isPast, listGaps, type Template } from './templates.ts';
 import { TEXTS } from './words.ts';
@@ -17,7 +16,7 @@ const amount = defineModel<number | null>('amount', { required: true });
 const emit = defineEmits<{ done: []; back: [] }>();
 const filled = computed(() => fillIn(template.wording, values.value));
 
-const today = toLocal(new Date(serviceNow()).toISOString()).day;
+const today = findToday();
 
 const wasSubmitted = ref(false);
 /** The amount is required here, because it has no placeholder that would block publication later. */

@@ -8,7 +8,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { locale, t } from '../../i18n/index.ts';
-import { api, versioned, type Versioned } from '../client.ts';
+import { api, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
@@ -21,6 +21,7 @@ import { DESK_TEXTS } from '../words.ts';
 import type { Answers } from './answers.ts';
 import { fillForToday } from './gaps.ts';
 import { hasOwnDates, isAboutVoting, listWarnings, replaceDates } from './known.ts';
+import { readNotice, saveNotice } from './requests.ts';
 import { PARTS, TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -34,7 +35,8 @@ const { community, poll, own, answers } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 const router = useRouter();
-const path = { community, poll, notice: own.value.id };
+const path = { community, poll };
+const { id } = own.value;
 
 const fieldsOf = ({ parts, window }: Notice) => ({
   parts: parts.map((part) => ({ ...part })),
@@ -44,7 +46,7 @@ const fieldsOf = ({ parts, window }: Notice) => ({
 type Fields = ReturnType<typeof fieldsOf>;
 
 const initialFields = fieldsOf(own.value);
-const localDraft = useDraft(`notice/${own.value.id}`, {
+const localDraft = useDraft(`notice/${id}`, {
   from: sourceOf({ fields: initialFields }),
   fields: initialFields,
 });
@@ -55,9 +57,7 @@ const toVersionedFields = ({ value, version }: Versioned<Notice>): Versioned<{ f
   version,
 });
 const { theirs, save, take } = useEdition(toVersionedFields(own), localDraft.fields, async () =>
-  toVersionedFields(
-    await versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }),
-  ),
+  toVersionedFields(await readNotice(path, id)),
 );
 
 /** The last saved draft, including its version and the server's validation errors. */
@@ -110,11 +110,7 @@ const submit = (): Promise<void> =>
     const { parts, from, until } = fields.value;
     const body = { parts, places: own.value.places, ...(from && until && { window: { from, until } }) };
     await save(async (version) => {
-      const params = { path, header: { 'If-Match': version } };
-      saved.value = await versioned.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params,
-        body,
-      });
+      saved.value = await saveNotice(path, id, version, body);
       return toVersionedFields(saved.value);
     });
 
@@ -129,11 +125,9 @@ function close(): void {
 const discarding = ref(false);
 const discard = (): Promise<void> =>
   send(async () => {
-    const current = await versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-      params: { path },
-    });
+    const current = await readNotice(path, id);
     await api.DELETE('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-      params: { path, header: { 'If-Match': current.version } },
+      params: { path: { ...path, notice: id }, header: { 'If-Match': current.version } },
     });
 
     localDraft.clear();

@@ -10,12 +10,12 @@ import { buildingOf } from '../../base/candidate.ts';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, chineseOnly, t } from '../../i18n/index.ts';
-import { api, versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
 import { draftNotice } from './begin.ts';
 import { GAP } from './known.ts';
+import { listNotices, readNotice, saveNotice } from './requests.ts';
 
 const { poll, candidate, number } = defineProps<{
   poll: Schema<'Poll'>;
@@ -41,10 +41,7 @@ const path = { community: poll.community, poll: poll.id };
 const name = ref<string>('');
 
 async function findNoticeToCorrect(): Promise<string> {
-  const params = { path, query: { limit: 200 } };
-  const { items } = await api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params });
-
-  const digest = items.filter((notice) => notice.kind === 'meeting' && notice.digest).pop()?.digest;
+  const digest = (await listNotices(path)).filter((notice) => notice.kind === 'meeting' && notice.digest).pop()?.digest;
   if (!digest) throw new Refused('no_such_notice', t(TEXTS.noNotice), 409);
   return digest;
 }
@@ -59,16 +56,13 @@ async function draftCorrection(): Promise<void> {
   if (correctName === '' || correctName === candidate.name) throw new Refused('fields', t(TEXTS.same), 422);
 
   const { id } = await draftNotice(path, { kind: 'correction', corrects: await findNoticeToCorrect() });
-  const route = '/api/v1/communities/{community}/polls/{poll}/notices/{notice}';
-  const noticePath = { ...path, notice: id };
-  const { value: draft, version } = await versioned.GET(route, { params: { path: noticePath } });
+  const { value: draft, version } = await readNotice(path, id);
 
   const parts = draft.parts.map(({ part, text }) => ({
     part,
     text: text.replace(GAP, () => writeCorrection(correctName)),
   }));
-  const params = { path: noticePath, header: { 'If-Match': version } };
-  await api.PUT(route, { params, body: { parts, places: draft.places } });
+  await saveNotice(path, id, version, { parts, places: draft.places });
 
   await router.push(linkTo(`notices/${id}`, path.community, path.poll));
 }

@@ -10,7 +10,6 @@ import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { readProgress } from '../timeline/progress.ts';
@@ -21,6 +20,7 @@ import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { mayPost } from './posting.ts';
+import { readNotice } from './requests.ts';
 import RoundForm from './RoundForm.vue';
 import { roundHeading, TEXTS } from './words.ts';
 
@@ -36,14 +36,9 @@ const roles = computed(() => rolesIn(context.community.value));
 const canEdit = computed(() => isInGroup(context.community.value));
 
 const noticeQuery = useQuery(async () => {
-  const requests = notice.split(',').map((id) =>
-    versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-      params: { path: { ...path, notice: id } },
-    }),
-  );
   const [{ poll: pollDetails, timeline }, all] = await Promise.all([
     readProgress(community, poll),
-    Promise.all(requests),
+    Promise.all(notice.split(',').map((id) => readNotice(path, id))),
   ]);
 
   const single = all.length === 1 ? all[0]?.value : undefined;

@@ -14,11 +14,10 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
-import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NewsList from '../news/NewsList.vue';
 import ListTable from '../parts/ListTable.vue';
-import { readTimeline } from '../timeline/progress.ts';
+import { readProgress } from '../timeline/progress.ts';
 import { isUnposted } from '../timeline/warnings.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
@@ -27,6 +26,7 @@ import { findMeetingNoticeDeadline } from './due.ts';
 import { KINDS, getNoticeTiming, type Kind } from './kinds.ts';
 import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
+import { listNotices, readNotices } from './requests.ts';
 import { describePostingDeadline, missingParts, missingPlaces, postedAt, TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -38,23 +38,13 @@ const canEdit = computed(() => isInGroup(context.community.value));
 const router = useRouter();
 
 const screenQuery = useQuery(async () => {
-  const [pollDetails, { items }, timeline] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
-    api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } }),
-    readTimeline(path),
+  const [{ poll: pollDetails, timeline }, summaries] = await Promise.all([
+    readProgress(community, poll),
+    listNotices(path),
   ]);
-
-  // Load each notice separately, because the list endpoint does not report what is missing from them.
-  const notices = await Promise.all(
-    items.map(({ id }) =>
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path: { ...path, notice: id } },
-      }),
-    ),
-  );
   return {
     pollDetails,
-    notices,
+    notices: await readNotices(path, summaries),
     digests: await loadCurrentDigests(pollDetails),
     warnings: timeline.warnings,
     due: findMeetingNoticeDeadline(pollDetails, timeline),

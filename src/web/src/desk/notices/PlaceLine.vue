@@ -71,11 +71,8 @@ const closePhoto = (): void => {
 const viewPhoto = (): Promise<void> =>
   send(async () => {
     const { community, poll, notice } = path;
-    photoUrl.value = URL.createObjectURL(
-      await download(
-        `/api/v1/communities/${community}/polls/${poll}/notices/${notice}/postings/${last?.id ?? ''}/photo`,
-      ),
-    );
+    const postings = `/api/v1/communities/${community}/polls/${poll}/notices/${notice}/postings`;
+    photoUrl.value = URL.createObjectURL(await download(`${postings}/${last?.id ?? ''}/photo`));
   });
 onBeforeUnmount(() => {
   closePhoto();

@@ -10,7 +10,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { api, versioned, type Versioned } from '../client.ts';
+import { api, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
@@ -22,6 +22,7 @@ import DraftForm from './DraftForm.vue';
 import GapFields from './GapFields.vue';
 import { fillForToday, listPlaceholders, type Gap } from './gaps.ts';
 import { listWarnings, needsDates, splitPlaces } from './known.ts';
+import { saveNotice } from './requests.ts';
 import { TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -64,9 +65,8 @@ const listNoticeWarnings = (notice: Notice): string[] => [
 async function store(): Promise<Versioned<Notice>[]> {
   const saved: Versioned<Notice>[] = [];
   for (const { value, version } of drafts) {
-    const params = { path: { ...path, notice: value.id }, header: { 'If-Match': version } };
     const body = { parts: fillInParts(value), places: places.value, ...(value.window && { window: value.window }) };
-    saved.push(await versioned.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }));
+    saved.push(await saveNotice(path, value.id, version, body));
   }
 
   await saveAnswers(fields.values);

@@ -11,6 +11,7 @@ import { readTimeline } from '../timeline/progress.ts';
 import { told } from '../told.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
+import { listNotices, readNotices } from './requests.ts';
 import { TEXTS } from './words.ts';
 
 type NoticeSummary = Pick<Schema<'Notice'>, 'id' | 'digest'>;
@@ -35,25 +36,13 @@ async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Pr
 
   const pollDetails = await api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } });
   const digests = await loadCurrentDigests(pollDetails);
-  const details = await Promise.all(
-    notices.map(({ id }) =>
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path: { ...path, notice: id } },
-      }),
-    ),
-  );
-  return details.filter((notice) => !isReplaced(notice, digests));
+  return (await readNotices(path, notices)).filter((notice) => !isReplaced(notice, digests));
 }
 
 async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefined> {
-  const [{ items }, { warnings }] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } }),
-    readTimeline(path),
-  ]);
-  const written = await dropReplaced(
-    kind,
-    items.filter((notice) => notice.kind === kind),
-  );
+  const [all, { warnings }] = await Promise.all([listNotices(path), readTimeline(path)]);
+  const ofKind = all.filter((notice) => notice.kind === kind);
+  const written = await dropReplaced(kind, ofKind);
 
   const draft = written.filter(({ digest }) => !digest).pop();
   const final = written.filter(({ digest }) => digest).pop();

@@ -1,10 +1,9 @@
 /** Finds likely typos in a draft. These are only warnings and do not prevent finalising the notice. */
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
-import { serviceNow } from '../../base/service.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { isMistypedMobile } from '../items/contact.ts';
-import { toLocal } from '../local-time.ts';
+import { findToday } from '../local-time.ts';
 import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
 import { TEXTS } from './words.ts';
 
@@ -14,7 +13,7 @@ function findPastDeadline(text: string): Bilingual[] {
 
   const [, year = '', month = '', day = ''] = found;
   const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
-  if (Number.isNaN(Date.parse(date)) || date >= toLocal(new Date(serviceNow()).toISOString()).day) return [];
+  if (Number.isNaN(Date.parse(date)) || date >= findToday()) return [];
 
   const { zh, en } = dayNamed(date);
   return [
@@ -24,14 +23,11 @@ function findPastDeadline(text: string): Bilingual[] {
 
 function findMistypedMobile(text: string): Bilingual[] {
   const phone = text.match(/电话[：\s]*(\+?\d[\d -]*)/)?.[1]?.trim() ?? '';
-  return isMistypedMobile(phone)
-    ? [
-        bilingual(
-          `手机号是 11 位，${phone} 位数不对，请核对。`,
-          `A mobile number has 11 digits, and ${phone} does not.`,
-        ),
-      ]
-    : [];
+  if (!isMistypedMobile(phone)) return [];
+
+  return [
+    bilingual(`手机号是 11 位，${phone} 位数不对，请核对。`, `A mobile number has 11 digits, and ${phone} does not.`),
+  ];
 }
 
 export function listLikelyMistakes(parts: readonly NoticePart[]): Bilingual[] {

@@ -127,8 +127,11 @@ function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, strin
   return /^\d{4}-\d\d-\d\d$/.test(value) ? dayNamed(value).zh : '';
 }
 
-/** Fills in the placeholders from `values`. Placeholders without a value are left in place. */
-function fillPlaceholders<Part extends NoticePart>(
+/**
+ * Returns the text to show and save. Placeholders without a value are left in place, and a notice bears the date on
+ * which it is finalised.
+ */
+export function fillForToday<Part extends NoticePart>(
   parts: readonly Part[],
   values: Readonly<Record<string, string>>,
 ): Part[] {
@@ -138,12 +141,5 @@ function fillPlaceholders<Part extends NoticePart>(
       (gap: string, name: string | undefined, offset: number) =>
         formatValue(identifyPlaceholder(part, text.slice(0, offset), name), values) || gap,
     );
-  return parts.map((part) => ({ ...part, text: fill(part) }));
+  return parts.map((part) => ({ ...part, text: part.part === 'date' ? formatToday() : fill(part) }));
 }
-
-/** Returns the text to show and save. A notice bears the date on which it is finalised. */
-export const fillForToday = <Part extends NoticePart>(
-  parts: readonly Part[],
-  values: Readonly<Record<string, string>>,
-): Part[] =>
-  fillPlaceholders(parts, values).map((part) => (part.part === 'date' ? { ...part, text: formatToday() } : part));

@@ -3,19 +3,7 @@ import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
 /** The states of a poll, in their order. */
-const STATES = [
-  'draft',
-  'roll_published',
-  'nominating',
-  'candidates_published',
-  'announced',
-  'open',
-  'closed',
-  'counted',
-  'published',
-  'final',
-  'filed',
-];
+const STATES = [...BEFORE_VOTING, 'open', 'closed', 'counted', 'published', 'final', 'filed'];
 
 export interface Kind {
   readonly kind: Schema<'NoticeKind'>;

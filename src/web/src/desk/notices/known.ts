@@ -4,7 +4,7 @@ import { findPart } from '../../base/notice.ts';
 import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { chineseOnly, locale } from '../../i18n/index.ts';
-import { DAY, toLocal } from '../local-time.ts';
+import { DAY, toLocalDay } from '../local-time.ts';
 
 export const GAP = chineseOnly('【请填写】');
 
@@ -12,7 +12,7 @@ export const GAP = chineseOnly('【请填写】');
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
   warnings.filter((_, index) => index % 2 === (locale.value === 'zh' ? 0 : 1));
 
-const formatDay = (at: number): string => dayNamed(toLocal(new Date(at).toISOString()).day).zh;
+const formatDay = (at: number): string => dayNamed(toLocalDay(at)).zh;
 
 /** Returns today's date in the format used on notices. */
 export const formatToday = (): string => formatDay(serviceNow());
@@ -20,11 +20,7 @@ export const formatToday = (): string => formatDay(serviceNow());
 /** Suggests a deadline for a notice that has no legal period. Objections are due before it, after seven full days. */
 export const proposeObjectionDeadline = (): string => formatDay(serviceNow() + 8 * DAY);
 
-export const splitPlaces = (text: string): string[] =>
-  text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter(Boolean);
+export const splitPlaces = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 
 export const isAboutVoting = (kind: string): boolean =>
   ['meeting', 'voting_opens', 'reminder', 'extension'].includes(kind);
@@ -39,18 +35,17 @@ export const needsDates = (notice: Schema<'Notice'>): boolean =>
 
 const RANGE_SEPARATOR = chineseOnly(' 至 ');
 const END_OF_DAY = ' 24:00';
-const formatPeriod = ({ from, until }: Schema<'Days'>): string =>
-  from === until ? dayNamed(from).zh : dayNamed(from).zh + RANGE_SEPARATOR + dayNamed(until).zh;
+const formatRange = ({ from, until }: Schema<'Days'>): string =>
+  dayNamed(from).zh + RANGE_SEPARATOR + dayNamed(until).zh;
+const formatPeriod = (days: Schema<'Days'>): string =>
+  days.from === days.until ? dayNamed(days.from).zh : formatRange(days);
 
 /** Replaces the notice's old dates with its new ones in one part of its text. */
 export function replaceDates(part: string, text: string, before: Schema<'Days'>, after: Schema<'Days'>): string {
   if (!after.from || !after.until) return text;
-  if (part === 'time_window' && text === GAP) return formatPeriod(after);
+  if (part === 'time_window' && (text === GAP || text === formatPeriod(before))) return formatPeriod(after);
 
-  const formatRange = (days: Schema<'Days'>): string =>
-    dayNamed(days.from).zh + RANGE_SEPARATOR + dayNamed(days.until).zh;
   const formatDeadline = (days: Schema<'Days'>): string => dayNamed(days.until).zh + END_OF_DAY;
-  if (part === 'time_window' && text === formatPeriod(before)) return formatPeriod(after);
   return text
     .split(formatRange(before))
     .join(formatRange(after))

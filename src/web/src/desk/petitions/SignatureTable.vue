@@ -15,7 +15,8 @@ import {
 } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download } from '../client.ts';
+import { api } from '../client.ts';
+import { saveDownload } from '../file.ts';
 import ListTable from '../parts/ListTable.vue';
 import PrintButton from '../parts/PrintButton.vue';
 import { TEXTS } from './words.ts';
@@ -30,12 +31,8 @@ async function load(): Promise<void> {
   });
 }
 
-async function saveEvidence(): Promise<void> {
-  saveBytes(
-    await download(`/api/v1/communities/${community}/petitions/${petition}/evidence.zip`),
-    `${EVIDENCE.name.zh}.zip`,
-  );
-}
+const saveEvidence = (): Promise<void> =>
+  saveDownload(`/api/v1/communities/${community}/petitions/${petition}/evidence.zip`, `${EVIDENCE.name.zh}.zip`);
 
 const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/csv' }), `${TABLE_TITLE.zh}.csv`);
 </script>

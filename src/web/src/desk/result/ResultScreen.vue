@@ -7,7 +7,6 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
-import { saveBytes } from '../../base/save.ts';
 import { t } from '../../i18n/index.ts';
 import { listCaveats, listCurrentItems } from '../../public/result/current.ts';
 import { tiedElection } from '../../public/result/lot.ts';
@@ -15,6 +14,7 @@ import ResultView from '../../public/result/ResultView.vue';
 import { tagOf } from '../../public/result/verdict.ts';
 import { api, download } from '../client.ts';
 import { maySeeExactFigures, saveFullRecord } from '../exact-figures.ts';
+import { saveDownload } from '../file.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
@@ -37,6 +37,7 @@ import TiePart from './TiePart.vue';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
+const path = { community, poll };
 const context = usePlace();
 const resultQuery = useQuery(async () => {
   const progress = await readProgress(community, poll);
@@ -80,7 +81,7 @@ const recordPath = `/api/v1/public/polls/${poll}/record`;
 const { sending, problem, send } = useForm();
 const saveRecord = (): Promise<void> =>
   send(async () => {
-    saveBytes(await download(recordPath), 'record.zip');
+    await saveDownload(recordPath, 'record.zip');
     tell(TEXTS.recordIs);
   });
 const hasFullRecord = ref(false);
@@ -94,12 +95,7 @@ const downloadFullRecord = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.result) }}</h1>
-  <RulingsFrame
-    :community="community"
-    :poll="poll"
-    :state="resultQuery.value?.progress.timeline.state"
-    @changed="refresh"
-  >
+  <RulingsFrame v-bind="path" :state="resultQuery.value?.progress.timeline.state" @changed="refresh">
     <!-- The operator comes here to confirm an order, but may read only the public result. -->
     <p v-if="resultQuery.problem?.status === 403">
       <a class="button" :href="`/p/${poll}#/result`">{{ t(TEXTS.publicResult) }}</a>
@@ -109,15 +105,13 @@ const downloadFullRecord = (): Promise<void> =>
         <PageActions>
           <SheetButton
             v-if="exact || counted.result.edition === 'full'"
-            :community="community"
-            :poll="poll"
+            v-bind="path"
             sheet="summary"
             :name="t(TEXTS.sheet)"
           />
           <SheetButton
             v-if="progress.timeline.state !== 'counted'"
-            :community="community"
-            :poll="poll"
+            v-bind="path"
             sheet="poster"
             :name="t(TEXTS.poster)"
           />
@@ -167,8 +161,7 @@ const downloadFullRecord = (): Promise<void> =>
             <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
             <TiePart
               v-if="tiedItem && !counted.result.awaiting"
-              :community="community"
-              :poll="poll"
+              v-bind="path"
               :item="tiedItem"
               :lot="counted.lot"
               :published="progress.timeline.state !== 'counted'"

@@ -10,8 +10,8 @@ import { useQuery } from '../../base/query.ts';
 import { describeTakeDown, type TakeDownMark } from '../../base/take-down.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, download } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { api } from '../client.ts';
+import { saveScan } from '../file.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
 import { SUBJECTS, TEXTS, type Subject } from './words.ts';
@@ -25,10 +25,7 @@ const copyQuery = useQuery(() =>
 );
 const { sending, problem, send } = useForm();
 const save = ({ title, sha256 }: Annex): Promise<void> =>
-  send(async () => {
-    const file = await download(`/api/v1/communities/${community}/take-downs/${mark.id}/annexes/${sha256}`);
-    saveBytes(file, `${title}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
-  });
+  send(() => saveScan(`/api/v1/communities/${community}/take-downs/${mark.id}/annexes/${sha256}`, title));
 </script>
 
 <template>
