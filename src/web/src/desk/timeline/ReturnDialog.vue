@@ -8,25 +8,25 @@ import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { DESK_TEXTS, STATES } from '../words.ts';
+import type { Progress } from './progress.ts';
 import { TEXTS } from './words.ts';
 
 type EarlierState = 'draft' | 'roll_published' | 'nominating';
 
-const { community, poll, version, earlier } = defineProps<{
-  community: string;
-  poll: string;
-  version: string;
+const { progress, earlier } = defineProps<{
+  progress: Progress;
   /** The states that the poll can return to. An empty list makes this a cancellation dialog. */
   earlier: readonly EarlierState[];
   answersPetition: boolean;
 }>();
+const { community, id: poll } = progress.poll;
 const to = ref<EarlierState | ''>(earlier.length === 1 ? (earlier[0] ?? '') : '');
 const reason = ref('');
 const isCancelling = computed(() => earlier.length === 0);
 const choices = computed(() => earlier.map((value) => ({ value, name: t(STATES[value]) })));
 
 async function submit(): Promise<void> {
-  const params = { path: { community, poll }, header: { 'If-Match': version } };
+  const params = { path: { community, poll }, header: { 'If-Match': progress.version } };
   if (isCancelling.value)
     await api.POST('/api/v1/communities/{community}/polls/{poll}/cancel', { params, body: { reason: reason.value } });
   else if (to.value)
@@ -57,7 +57,7 @@ async function submit(): Promise<void> {
       :label="t(isCancelling ? TEXTS.cancelWhy : TEXTS.backWhy)"
       :lines="3"
       :most="1000"
-      :wrong="wrong['reason'] ?? ''"
+      :wrong="wrong['reason']"
     />
   </FormDialog>
 </template>

@@ -40,12 +40,11 @@ const router = useRouter();
 const reminder = computed(() => {
   const isUnchecked =
     progress.poll.convener === 'preparatory_group' && context.community.value?.group_until === undefined;
-  const reminders = [describeModels(progress.poll.items), isUnchecked ? TEXTS.groupLimitUnchecked : undefined].flatMap(
-    (words) => words ?? [],
-  );
-  return reminders.length > 0
-    ? { zh: reminders.map(({ zh }) => zh).join(''), en: reminders.map(({ en }) => en).join(' ') }
-    : undefined;
+  const models = describeModels(progress.poll.items);
+  if (!isUnchecked) return models;
+
+  const { zh, en } = TEXTS.groupLimitUnchecked;
+  return models ? { zh: models.zh + zh, en: `${models.en} ${en}` } : { zh, en };
 });
 
 /** The plan may expect the announcement on a later day, but the dialog makes it today. */
@@ -86,17 +85,10 @@ function finish(): void {
     <!-- The key resets the dialog when the step changes, which discards outdated dates and reasons. -->
     <StepDialog
       :key="JSON.stringify(next)"
-      :community="progress.poll.community"
-      :poll="progress.poll.id"
-      :version="progress.version"
+      :progress="progress"
       :next="next"
       :words="words"
-      :timeline="progress.timeline"
       :voting="votingFromToday ?? progress.timeline.proposed_voting"
-      :details="progress.poll"
-      :is-paper-only="progress.poll.paper_only === true"
-      :has-election="progress.poll.items.some(({ type }) => type === 'committee')"
-      :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
       :reminder="next.action === 'announce' ? reminder : undefined"
       @close="isOpen = false"
       @done="finish"

@@ -23,6 +23,7 @@ import TimeField from '../parts/TimeField.vue';
 import { readResult } from '../result/result.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { followStep } from './follow-ups.ts';
+import type { Progress } from './progress.ts';
 import './timeline.css';
 import StepChecks from './StepChecks.vue';
 import StepNotices from './StepNotices.vue';
@@ -33,22 +34,19 @@ import { speaksAgainst } from './warnings.ts';
 import WarningsTick from './WarningsTick.vue';
 import { PERIODS, postBy, TEXTS, type StepWords } from './words.ts';
 
-const { community, poll, version, next, timeline, voting, isPaperOnly } = defineProps<{
-  community: string;
-  poll: string;
-  version: string;
+const { progress, next, voting } = defineProps<{
+  progress: Progress;
   next: Schema<'NextStep'>;
   words: StepWords | undefined;
-  timeline: Schema<'PollRoad'>;
   /** The dates that an announcement starts with. */
   voting: Schema<'ProposedVoting'> | undefined;
-  details: Schema<'Poll'>;
-  isPaperOnly: boolean;
-  hasElection?: boolean;
-  hasOffers?: boolean;
   reminder?: Bilingual | undefined;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
+
+const { community, id: poll } = progress.poll;
+const isPaperOnly = computed(() => progress.poll.paper_only === true);
+const hasItem = (wanted: 'committee' | 'choice'): boolean => progress.poll.items.some(({ type }) => type === wanted);
 
 const REASON_POINTER_PREFIX = '/override_reasons/';
 const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: canOverride, period }) =>
@@ -92,9 +90,7 @@ const enteredReasons = computed(() =>
   ),
 );
 const input = computed(() => ({
-  community,
-  poll,
-  version,
+  params: { path: { community, poll }, header: { 'If-Match': progress.version } },
   next,
   reasons: enteredReasons.value,
   reason: reason.value.trim(),
@@ -121,12 +117,8 @@ const previewError = computed(() =>
 );
 
 function collectShortenedPeriods(refused: Refused | undefined): void {
-  const pointers =
-    refused?.fields.map(({ pointer }) => pointer).filter((pointer) => pointer.startsWith(REASON_POINTER_PREFIX)) ?? [];
-  foundPeriods.value = [
-    ...foundPeriods.value,
-    ...pointers.map((pointer) => pointer.slice(REASON_POINTER_PREFIX.length)),
-  ];
+  for (const { pointer } of refused?.fields ?? [])
+    if (pointer.startsWith(REASON_POINTER_PREFIX)) foundPeriods.value.push(pointer.slice(REASON_POINTER_PREFIX.length));
 }
 
 watch(problem, collectShortenedPeriods);
@@ -168,15 +160,17 @@ const approval = ref<string>();
 // `unreached` is no longer useful once the office has responded to the filing.
 const HIDDEN_WARNINGS: Readonly<Record<string, string>> = { announce: 'petition_limit', file: 'unreached' };
 const warnings = computed(
-  () => currentPreview.value?.warnings ?? timeline.warnings.filter(({ code }) => code !== HIDDEN_WARNINGS[next.action]),
+  () =>
+    currentPreview.value?.warnings ??
+    progress.timeline.warnings.filter(({ code }) => code !== HIDDEN_WARNINGS[next.action]),
 );
 const stepWarnings = computed(() => warnings.value.filter((warning) => speaksAgainst(warning, next.action)));
 
 /** Publishing the roll locks the voting method, so the dialog explains it. */
 const methodLines = computed(() =>
-  next.action === 'publish_roll' ? explainMethod(isPaperOnly, hasSignedBallots()) : [],
+  next.action === 'publish_roll' ? explainMethod(isPaperOnly.value, hasSignedBallots()) : [],
 );
-const mustChoosePaper = computed(() => next.action === 'publish_roll' && !isPaperOnly && !hasPublicAddress());
+const mustChoosePaper = computed(() => next.action === 'publish_roll' && !isPaperOnly.value && !hasPublicAddress());
 /** Publishing the roll fixes the voting method, so this is the last chance to follow these warnings. */
 const METHOD_WARNINGS = ['named_votes', 'official_platform', 'platform_not_counted'];
 const shouldChangeMethod = computed(
@@ -242,7 +236,7 @@ const submit = (): Promise<void> =>
             :label="t(labelled(namePeriod(name), words.why ?? TEXTS.why))"
             :lines="3"
             :most="1000"
-            :wrong="wrong[REASON_POINTER_PREFIX.slice(1) + name] ?? ''"
+            :wrong="wrong[REASON_POINTER_PREFIX.slice(1) + name]"
             @update:model-value="reasons[name] = $event"
           />
           <TextField
@@ -251,14 +245,17 @@ const submit = (): Promise<void> =>
             :label="t(TEXTS.whyUnanswered)"
             :lines="3"
             :most="1000"
-            :wrong="wrong['reason'] ?? ''"
+            :wrong="wrong['reason']"
           />
           <p class="note" :class="{ warn: next.action !== 'publish_result' }">
             <AppIcon :icon="next.action === 'publish_result' ? Info : TriangleAlert" />
             <span>{{ t(words.fixes) }} <b v-if="lastDayToPost">{{ t(postBy(dayNamed(lastDayToPost))) }}</b></span>
           </p>
           <p v-for="line in methodLines" :key="line.en" class="panel">{{ t(line) }}</p>
-          <p v-if="next.action === 'publish_roll' && hasElection && timeline.plan.length > 0" class="hint">
+          <p
+            v-if="next.action === 'publish_roll' && hasItem('committee') && progress.timeline.plan.length > 0"
+            class="hint"
+          >
             {{ t(TEXTS.reviewsFollow) }}
           </p>
           <template v-if="next.action === 'announce' && !isPaperOnly">
@@ -268,8 +265,13 @@ const submit = (): Promise<void> =>
         </div>
         <section v-if="isNoticeBeside" class="step-preview">
           <h3>{{ t(DESK_TEXTS.noticePreview) }}</h3>
-          <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ t(TEXTS.offersDrawn) }}</p>
-          <StepNotices v-if="currentPreview" :preview="currentPreview" :poll="details" @approval="approval = $event" />
+          <p v-if="hasItem('choice') && next.action === 'announce'" class="panel warn">{{ t(TEXTS.offersDrawn) }}</p>
+          <StepNotices
+            v-if="currentPreview"
+            :preview="currentPreview"
+            :poll="progress.poll"
+            @approval="approval = $event"
+          />
           <p v-else-if="!preview.waiting" class="empty">
             {{ t(previewError ? TEXTS.noticeRefused : TEXTS.noticeWhen) }}
           </p>

@@ -49,10 +49,11 @@ const progressQuery = useQuery(
 );
 const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
-const isChair = computed(() => roles.value.includes('chair'));
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const state = computed(() => progressQuery.value?.timeline.state ?? '');
 
 const tasks = computed(() => listTasks(context.community.value, (task) => task.poll === poll));
+const pollTasks = computed(() => tasks.value.map(({ task }) => task));
 const topTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const otherTasks = computed(() => tasks.value.filter((line) => line !== topTask.value));
 const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
@@ -86,15 +87,14 @@ function describeBlocker({ code, period, words }: Schema<'NextStep'>['blockers']
 const earlyStep = computed(() => {
   if (!progressQuery.value || !topTask.value || topTask.value.task.area === 'poll' || blockers.value.length === 0)
     return undefined;
-  const pollTasks = tasks.value.map(({ task }) => task);
-  const next = findNextStep(progressQuery.value, roles.value, topTask.value.task, pollTasks);
+  const next = findNextStep(progressQuery.value, roles.value, topTask.value.task, pollTasks.value);
   return next.step === 'aside' ? next : undefined;
 });
 
 const milestones = computed(() => {
-  const pollTasks = tasks.value.map(({ task }) => task);
-  return progressQuery.value
-    ? listDates(progressQuery.value.poll, progressQuery.value.timeline, pollTasks, context.community.value?.group_until)
+  const progress = progressQuery.value;
+  return progress
+    ? listDates(progress.poll, progress.timeline, pollTasks.value, context.community.value?.group_until)
     : [];
 });
 
@@ -139,11 +139,8 @@ function findRemedyLink(code: string): string | undefined {
 const nextEventAt = computed(() => {
   const details = progressQuery.value?.poll;
   if (state.value === 'nominating') return context.poll.value?.until;
-  return state.value === 'announced'
-    ? details?.meeting?.opens
-    : details && state.value === 'open'
-      ? closeOf(details)
-      : undefined;
+  if (state.value === 'announced') return details?.meeting?.opens;
+  return details && state.value === 'open' ? closeOf(details) : undefined;
 });
 const refresh = (): Promise<unknown> => Promise.all([progressQuery.again(), loadWork()]);
 useRepeat(() => state.value === 'closed', refresh);
@@ -162,6 +159,17 @@ const beginAgain = (): Promise<void> =>
     await router.push(`/c/${community}/p/${created.id}/items`);
     tell(message);
   });
+
+/** The button that calls `beginAgain`, unless the poll cannot be repeated or a task's row has its own. */
+const restart = computed(() => {
+  const progress = progressQuery.value;
+  if (state.value === 'cancelled') return { label: TEXTS.beginAgain, isMain: !awaitsNotice.value };
+  if (!progress?.timeline.can_repeat || otherTasks.value.some(({ task }) => task.kind === 'elect_again'))
+    return undefined;
+
+  if (topTask.value?.task.kind === 'elect_again') return { label: TEXTS.electAgain, isMain: true };
+  return { label: progress.poll.decided_nothing ? TEXTS.repeat : TEXTS.repeatOpen, isMain: false };
+});
 
 const openDialog = ref<'back' | 'cancel'>();
 const hasJustGoneBack = ref(false);
@@ -194,34 +202,14 @@ async function finishDialog(): Promise<void> {
         <NextCard :progress="progress" :line="topTask" :offers-early-step="!earlyStep" @done="refresh">
           <template #buttons>
             <button
-              v-if="isChair && state === 'cancelled'"
+              v-if="isChair && restart"
               type="button"
               class="button"
-              :class="{ main: !awaitsNotice }"
+              :class="{ main: restart.isMain }"
               :disabled="sending"
               @click="beginAgain"
             >
-              {{ t(TEXTS.beginAgain) }}
-            </button>
-            <button
-              v-else-if="
-                isChair && progress.timeline.can_repeat && otherTasks.every(({ task }) => task.kind !== 'elect_again')
-              "
-              type="button"
-              class="button"
-              :class="{ main: topTask?.task.kind === 'elect_again' }"
-              :disabled="sending"
-              @click="beginAgain"
-            >
-              {{
-                t(
-                  topTask?.task.kind === 'elect_again'
-                    ? TEXTS.electAgain
-                    : progress.poll.decided_nothing
-                      ? TEXTS.repeat
-                      : TEXTS.repeatOpen,
-                )
-              }}
+              {{ t(restart.label) }}
             </button>
             <RouterLink
               v-else-if="progress.timeline.repeated_by"
@@ -304,9 +292,7 @@ async function finishDialog(): Promise<void> {
     </div>
     <ReturnDialog
       v-if="openDialog"
-      :community="community"
-      :poll="poll"
-      :version="progress.version"
+      :progress="progress"
       :earlier="openDialog === 'back' ? earlier : []"
       :answers-petition="answersPetition"
       @close="openDialog = undefined"

@@ -16,7 +16,7 @@ import type { Task } from '../work.ts';
 import { withShortDays } from './dates.ts';
 import type { Progress } from './progress.ts';
 import { REMEDIES } from './remedies.ts';
-import { NEXT, STEP_WORDS, STEPS, TEXTS } from './words.ts';
+import { nameStep, NEXT, STEP_WORDS, TEXTS } from './words.ts';
 
 /** A link to a staff console screen (`path`) or to another page (`href`). */
 export type StepLink = { readonly name: Bilingual } & (
@@ -41,7 +41,13 @@ const toSentence = ({ zh, en }: Bilingual): Bilingual =>
   withShortDays(bilingual(/[。！？]$/.test(zh) ? zh : `${zh}。`, /[.!?]$/.test(en) ? en : `${en}.`));
 const TO_RESULT: StepLink = { name: bilingual('看结果', 'See the result'), path: 'result' };
 const TO_TURNOUT: StepLink = { name: NEXT.toTurnout, path: 'turnout' };
+const TO_ENVELOPES: StepLink = { name: NEXT.toEnvelopes, path: 'envelopes' };
 const TO_DOORS: StepLink = { name: bilingual('打开“我的楼栋”', 'Open “My stairwells”'), href: '/doors' };
+
+/** A card that tells the user what the poll is waiting for. */
+function waiting(heading: Bilingual, lines: readonly Bilingual[], links: readonly StepLink[] = []): NextStep {
+  return { heading, lines, links, isWait: true };
+}
 
 /** Whether the chair can take the step now, overriding any blockers with a reason. */
 function isPossible({ action, blockers }: Schema<'NextStep'>): boolean {
@@ -52,7 +58,7 @@ function isPossible({ action, blockers }: Schema<'NextStep'>): boolean {
 }
 
 function describePendingStep(next: Schema<'NextStep'>, poll: Schema<'Poll'>, roles: readonly Role[]): NextStep {
-  const name = STEPS[next.action] ?? TEXTS.next;
+  const name = nameStep(next.action);
   const isChair = roles.includes('chair');
   const possible = isChair && isPossible(next);
 
@@ -71,8 +77,7 @@ function describePendingStep(next: Schema<'NextStep'>, poll: Schema<'Poll'>, rol
     if (!remedy) continue;
 
     const { words } = candidate;
-    if (!isInGroup)
-      return { heading: remedy.name, lines: [toSentence(words), NEXT.groupOnly], links: [], isWait: true };
+    if (!isInGroup) return waiting(remedy.name, [toSentence(words), NEXT.groupOnly]);
     return {
       heading: remedy.name,
       lines: [toSentence(words), afterwards],
@@ -103,7 +108,7 @@ function describePendingStep(next: Schema<'NextStep'>, poll: Schema<'Poll'>, rol
 
   if (next.action === 'open') {
     if (roles.includes('canvasser')) return { heading: NEXT.deliver, lines: [NEXT.opensByItself], links: [TO_DOORS] };
-    return { heading: NEXT.waitsForVoting, lines: [NEXT.opensByItself], links: [], isWait: true };
+    return waiting(NEXT.waitsForVoting, [NEXT.opensByItself]);
   }
 
   if (next.action === 'file')
@@ -123,38 +128,23 @@ const listAuditLinks = (poll: Schema<'Poll'>, roles: readonly Role[]): StepLink[
   roles.includes('auditor') ? [{ name: NEXT.toVerify, href: `/verify?poll=${poll.id}` }] : [];
 
 function describeVoting(voting: Schema<'VotingNow'> | undefined, roles: readonly Role[]): NextStep {
-  if (!voting) return { heading: NEXT.voting, lines: [NEXT.auditLater], links: [], isWait: true };
+  if (!voting) return waiting(NEXT.voting, [NEXT.auditLater]);
 
-  if (roles.includes('teller') && !roles.includes('chair')) {
-    return {
-      heading: NEXT.envelopes,
-      lines: [NEXT.envelopesHow],
-      links: [{ name: NEXT.toEnvelopes, path: 'envelopes' }],
-    };
-  }
+  if (roles.includes('teller') && !roles.includes('chair'))
+    return { heading: NEXT.envelopes, lines: [NEXT.envelopesHow], links: [TO_ENVELOPES] };
 
   const gap = subtract(voting.needed, includeBoxes(voting).took_part);
   if (gap.people + gap.area === 0) {
     const recordedGap = subtract(voting.needed, voting.took_part);
-    const isCertain = recordedGap.people + recordedGap.area === 0;
-    return {
-      heading: isCertain ? NEXT.reached : ESTIMATE.reached,
-      lines: [isCertain ? NEXT.reachedHow : ESTIMATE.reachedHow, NEXT.sealBoxes],
-      links: [TO_TURNOUT],
-      isWait: true,
-    };
+    if (recordedGap.people + recordedGap.area === 0)
+      return waiting(NEXT.reached, [NEXT.reachedHow, NEXT.sealBoxes], [TO_TURNOUT]);
+    return waiting(ESTIMATE.reached, [ESTIMATE.reachedHow, NEXT.sealBoxes], [TO_TURNOUT]);
   }
 
   const gaps = [...(gap.people > 0 ? [people(gap.people)] : []), ...(gap.area > 0 ? [area(gap.area)] : [])];
   const missing = bilingual(gaps.map(({ zh }) => zh).join('、'), gaps.map(({ en }) => en).join(' and '));
   const shortfall = describeGap(missing, findCertainty(voting));
-  if (!roles.includes('canvasser'))
-    return {
-      heading: shortfall,
-      lines: [NEXT.orInvalid],
-      links: [TO_TURNOUT],
-      isWait: true,
-    };
+  if (!roles.includes('canvasser')) return waiting(shortfall, [NEXT.orInvalid], [TO_TURNOUT]);
   return {
     heading: bilingual(`${shortfall.zh}，请上门提醒`, `${shortfall.en}: knock on doors`),
     lines: [NEXT.orInvalid],
@@ -163,21 +153,15 @@ function describeVoting(voting: Schema<'VotingNow'> | undefined, roles: readonly
 }
 
 function describeCounting(counting: Schema<'CountingNow'> | undefined): NextStep {
-  if (!counting) return { heading: NEXT.counting, lines: [NEXT.auditLater], links: [], isWait: true };
+  if (!counting) return waiting(NEXT.counting, [NEXT.auditLater]);
   if (counting.entries_until || counting.papers_open) {
     const instructions = counting.entries_until ? NEXT.emptyBoxesHow : NEXT.papersHow;
-    return {
-      heading: NEXT.waitsForTellers,
-      lines: [instructions],
-      links: [{ name: NEXT.followCount, path: 'count' }],
-      isWait: true,
-    };
+    return waiting(NEXT.waitsForTellers, [instructions], [{ name: NEXT.followCount, path: 'count' }]);
   }
 
   const links = [{ name: NEXT.toTrustees, path: 'result' }];
-  if (counting.shared < counting.trustees_needed)
-    return { heading: NEXT.trustees, lines: [NEXT.trusteesHow], links, isWait: true };
-  return { heading: NEXT.counting, lines: [TEXTS.byItself], links: [TO_RESULT], isWait: true };
+  if (counting.shared < counting.trustees_needed) return waiting(NEXT.trustees, [NEXT.trusteesHow], links);
+  return waiting(NEXT.counting, [TEXTS.byItself], [TO_RESULT]);
 }
 
 /** How many days before voting closes the card starts reminding staff to collect ballots and seal the boxes. */
@@ -200,7 +184,7 @@ function findTaskExtras(
     case 'door_wishes':
       return { lines: [], links: toDoors };
     case 'seal_boxes':
-      return { lines: [], links: [{ name: NEXT.toEnvelopes, path: 'envelopes' }] };
+      return { lines: [], links: [TO_ENVELOPES] };
     case 'envelopes':
       return { lines: [NEXT.emptyBoxesHow], links: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':
@@ -228,7 +212,7 @@ export function findNextStep(
   const isStepListed = tasks.some(
     ({ step, kind }) => step !== undefined || ['publish_candidates', 'file_result'].includes(kind),
   );
-  const name = (timeline.next && STEPS[timeline.next.action]) ?? TEXTS.next;
+  const name = timeline.next ? nameStep(timeline.next.action) : TEXTS.next;
   // A step that is possible but not yet recommended gets a secondary button.
   const stepName = byState.step === 'main' ? bilingual(`仍要${name.zh}`, `${name.en} anyway`) : byState.stepName;
   const secondaryStep = byState.step && !isStepListed ? { step: 'aside' as const, stepName } : {};
@@ -246,35 +230,24 @@ export function findNextStep(
 
   // If someone else must finish a task first, show that task instead of the step.
   const awaited = timeline.next && tasks.find(({ mine, urgency }) => !mine && urgency !== 'optional');
-  if (awaited)
-    return {
-      heading: awaited.title,
-      lines: [toSentence(awaited.hint), toSentence(formatResponsibleRoles(awaited.roles))],
-      links: [],
-      isWait: true,
-      ...secondaryStep,
-    };
-  return byState;
+  if (!awaited) return byState;
+
+  const lines = [toSentence(awaited.hint), toSentence(formatResponsibleRoles(awaited.roles))];
+  return { ...waiting(awaited.title, lines), ...secondaryStep };
 }
 
 function findByState({ poll, timeline }: Progress, roles: readonly Role[]): NextStep {
-  if (timeline.warnings.some(({ code }) => code === 'nomination_runs')) {
-    return {
-      heading: NEXT.waitsForNominations,
-      lines: [NEXT.mayStand],
-      links: [{ name: NEXT.toNominations, path: 'candidates' }],
-      isWait: true,
-    };
-  }
+  if (timeline.warnings.some(({ code }) => code === 'nomination_runs'))
+    return waiting(NEXT.waitsForNominations, [NEXT.mayStand], [{ name: NEXT.toNominations, path: 'candidates' }]);
 
   if (poll.decided_nothing && (timeline.state === 'published' || timeline.state === 'final')) {
     const repeatNotes = timeline.can_repeat ? [TEXTS.repeatNote] : timeline.repeated_by ? [NEXT.isRepeated] : [];
     const lines = [timeline.state === 'published' ? NEXT.mayObject : NEXT.nothingToFile, ...repeatNotes];
-    return { heading: NEXT.undecided, lines, links: [...listAuditLinks(poll, roles), TO_RESULT], isWait: true };
+    return waiting(NEXT.undecided, lines, [...listAuditLinks(poll, roles), TO_RESULT]);
   }
 
   if (timeline.start_delayed && timeline.next?.blockers.length === 0)
-    return { heading: NEXT.waitsForVoting, lines: [NEXT.startDelayed], links: [], isWait: true };
+    return waiting(NEXT.waitsForVoting, [NEXT.startDelayed]);
 
   if (timeline.next) {
     const next = describePendingStep(timeline.next, poll, roles);
@@ -295,6 +268,6 @@ function findByState({ poll, timeline }: Progress, roles: readonly Role[]): Next
         isWait: !roles.includes('chair'),
       };
     default:
-      return { heading: NEXT.filed, lines: [], links: [TO_RESULT], isWait: true };
+      return waiting(NEXT.filed, [], [TO_RESULT]);
   }
 }

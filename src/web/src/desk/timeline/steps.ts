@@ -23,10 +23,8 @@ export const STEP_NOTICES: Readonly<Record<string, string>> = {
 export const hasNotice = (action: string): boolean => action in STEP_NOTICES;
 
 export interface StepInput {
-  readonly community: string;
-  readonly poll: string;
-  /** The poll's version that was on the screen. */
-  readonly version: string;
+  /** The poll, and the version of it that was on the screen. */
+  readonly params: { path: { community: string; poll: string }; header: { 'If-Match': string } };
   readonly next: Schema<'NextStep'>;
   /** The reason for cutting each period short, keyed by period name. Empty if none is needed. */
   readonly reasons: Readonly<Record<string, string>>;
@@ -38,49 +36,31 @@ export interface StepInput {
   readonly maker: Schema<'CredentialMaker'>;
 }
 
+const POLL = '/api/v1/communities/{community}/polls/{poll}';
+
 const toOverrides = (reasons: StepInput['reasons']): { override_reasons?: Readonly<Record<string, string>> } =>
   Object.keys(reasons).length > 0 ? { override_reasons: reasons } : {};
 
 /** Takes the step. Candidates are published on their own screen, because their order is decided there. */
-export function takeStep({
-  community,
-  poll,
-  version,
-  next,
-  reasons,
-  reason,
-  opens,
-  closes,
-}: StepInput): Promise<unknown> {
-  const params = { path: { community, poll }, header: { 'If-Match': version } };
+export function takeStep({ params, next, reasons, reason, opens, closes }: StepInput): Promise<unknown> {
   const overrides = toOverrides(reasons);
 
   switch (next.action) {
     case 'publish_roll':
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/publish-roll', {
-        params,
-        body: { roll_version: next.roll_version ?? '' },
-      });
+      return api.POST(`${POLL}/publish-roll`, { params, body: { roll_version: next.roll_version ?? '' } });
     case 'open_nomination':
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: overrides });
+      return api.POST(`${POLL}/open-nomination`, { params, body: overrides });
     case 'announce':
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/announce', {
-        params,
-        body: { opens, closes, ...overrides },
-      });
+      return api.POST(`${POLL}/announce`, { params, body: { opens, closes, ...overrides } });
     case 'open':
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/open', { params, body: overrides });
+      return api.POST(`${POLL}/open`, { params, body: overrides });
     case 'publish_result':
-      if (reason)
-        return api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers', {
-          params,
-          body: { reason },
-        });
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result', { params });
+      if (reason) return api.POST(`${POLL}/publish-result-before-answers`, { params, body: { reason } });
+      return api.POST(`${POLL}/publish-result`, { params });
     case 'make_final':
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/make-final', { params, body: overrides });
+      return api.POST(`${POLL}/make-final`, { params, body: overrides });
     case 'file':
-      return api.POST('/api/v1/communities/{community}/polls/{poll}/file', { params });
+      return api.POST(`${POLL}/file`, { params });
     default:
       throw new Error(`no such step: ${next.action}`);
   }
@@ -90,17 +70,8 @@ export function takeStep({
  * Runs the step as a dry run to preview its notice, failing with the same errors as the real step. Returns
  * `undefined` for steps that have no notice.
  */
-export async function previewStep({
-  community,
-  poll,
-  version,
-  next,
-  reasons,
-  reason,
-  opens,
-  closes,
-  maker,
-}: StepInput): Promise<Schema<'StepPreview'> | undefined> {
+export async function previewStep(input: StepInput): Promise<Schema<'StepPreview'> | undefined> {
+  const { params, next, reasons, reason, opens, closes, maker } = input;
   const overrides = toOverrides(reasons);
   const bodies: Readonly<Record<string, Schema<'StepToTry'>>> = {
     publish_roll: { step: 'publish_roll', roll_version: next.roll_version ?? '' },
@@ -108,10 +79,7 @@ export async function previewStep({
     publish_result: { step: 'publish_result', ...(reason && { reason }) },
   };
   const body = bodies[next.action];
-  if (!body) return undefined;
-
-  const params = { path: { community, poll }, header: { 'If-Match': version } };
-  return api.POST('/api/v1/communities/{community}/polls/{poll}/preview', { params, body });
+  return body && api.POST(`${POLL}/preview`, { params, body });
 }
 
 /** Returns the voting dates to propose if the meeting is announced today. */
@@ -120,6 +88,6 @@ export async function proposeVotingFromToday(
   poll: string,
 ): Promise<Schema<'ProposedVoting'> | undefined> {
   const params = { path: { community, poll }, query: { announce_today: true } };
-  const timeline = await api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params });
+  const timeline = await api.GET(`${POLL}/road`, { params });
   return timeline.proposed_voting;
 }

@@ -17,16 +17,18 @@ export interface StepWords {
   readonly why?: Bilingual;
 }
 
+const NO_RESTART = bilingual(
+  '投票开始以后不能停下来重来，只能取消。',
+  'Once voting has opened, it can be cancelled but not restarted.',
+);
+
 const BEGIN_AFTER_WAIT: StepWords = {
   name: bilingual('开始投票', 'Open voting'),
   publishes: bilingual(
     '公告期已经满了。投票马上开始，截止时间不变。',
     'The notice period is over. Voting opens immediately, and the deadline is unchanged.',
   ),
-  fixes: bilingual(
-    '投票开始以后不能停下来重来，只能取消。',
-    'Once voting has opened, it can be cancelled but not restarted.',
-  ),
+  fixes: NO_RESTART,
 };
 
 /** Says "without waiting" explicitly, because 照常 ("as usual") alone would suggest that this follows the rules. */
@@ -98,10 +100,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
       '理由会公开。公告的开始时间还没到的，到时间自动开始，投票天数不变；已经过了的，马上开始。',
       'Your reason will be published. Voting opens as announced and runs for its full period. If the start time has passed, it opens immediately.',
     ),
-    fixes: bilingual(
-      '投票开始以后不能停下来重来，只能取消。',
-      'Once voting has opened, it can be cancelled but not restarted.',
-    ),
+    fixes: NO_RESTART,
   },
   publish_result: {
     name: bilingual('公布结果', 'Publish the result'),
@@ -155,7 +154,6 @@ export const TEXTS = {
     'No action is needed right now. The next step will start automatically.',
   ),
   chairOnly: bilingual('这一步由负责人来做。', 'The chair takes this step.'),
-  fixes: bilingual('请注意', 'Please note'),
   why: bilingual('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
   noticeRefused: bilingual(
     '请先改好检查里指出的问题，这里才会显示公告。',
@@ -295,17 +293,13 @@ export const STOPS: Readonly<Record<Phase, Bilingual>> = {
   cancelled: bilingual('取消', 'Cancelled'),
 };
 
-/** The name of each action that the timeline API can return as the next step. */
-export const STEPS: Readonly<Partial<Record<StepAction, Bilingual>>> = {
-  publish_roll: bilingual('公布业主名册', 'Publish the roll'),
-  open_nomination: bilingual('开始审查报名', 'Start reviewing nominations'),
-  publish_candidates: bilingual('公布候选人', 'Publish the candidates'),
-  announce: bilingual('发布会议公告', 'Announce the meeting'),
+/** The steps whose dialog has another title than their name. */
+const STEP_NAMES: Readonly<Partial<Record<StepAction, Bilingual>>> = {
   open: bilingual('开始投票', 'Open voting'),
-  publish_result: bilingual('公布结果', 'Publish the result'),
-  make_final: bilingual('让结果生效', 'Make the result final'),
   file: bilingual('报街道备案', 'File the result'),
 };
+
+export const nameStep = (action: StepAction): Bilingual => STEP_NAMES[action] ?? STEP_WORDS[action]?.name ?? TEXTS.next;
 
 /** Text for the next-step card. */
 export const NEXT = {
