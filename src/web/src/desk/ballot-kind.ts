@@ -1,4 +1,5 @@
 /** Adapts the console's texts to signed ballots (记名), which come back without an envelope. */
+import { bilingualIf } from '../i18n/conditional.ts';
 import type { Bilingual } from '../i18n/text.ts';
 
 let areBallotsSigned = (): boolean => false;
@@ -12,13 +13,5 @@ export function followBallotKind(isSigned: () => boolean): void {
 }
 
 /** Chooses the text on every read, because the user can switch polls. */
-export function orIfSigned(secret: Bilingual, signed: Bilingual): Bilingual {
-  return {
-    get zh() {
-      return (hasSignedBallots() ? signed : secret).zh;
-    },
-    get en() {
-      return (hasSignedBallots() ? signed : secret).en;
-    },
-  };
-}
+export const orIfSigned = (secret: Bilingual, signed: Bilingual): Bilingual =>
+  bilingualIf(hasSignedBallots, signed, secret);

@@ -9,6 +9,12 @@ const EDITORS: readonly Role[] = ['chair', 'member'];
 const MANAGERS: readonly Role[] = [...EDITORS, 'supervisor'];
 const ALL_STAFF: readonly Role[] = [...MANAGERS, 'teller', 'canvasser', 'auditor'];
 
+const CANDIDATES_SCREEN: ScreensByPath[string] = {
+  name: bilingual('候选人', 'Candidates'),
+  roles: MANAGERS,
+  load: () => import('./nominations/CandidatesScreen.vue'),
+};
+
 const SERVICE_SCREENS: ScreensByPath = {
   account: {
     name: bilingual('我的账号', 'My account'),
@@ -279,23 +285,9 @@ const POLL_SCREENS: ScreensByPath = {
     roles: ['teller', 'canvasser', 'chair', 'supervisor'],
     load: () => import('./mandates/MandatesScreen.vue'),
   },
-  candidates: {
-    name: bilingual('候选人', 'Candidates'),
-    roles: MANAGERS,
-    load: () => import('./nominations/CandidatesScreen.vue'),
-  },
-  'candidates/publish': {
-    name: bilingual('候选人', 'Candidates'),
-    roles: MANAGERS,
-    partOf: 'candidates',
-    load: () => import('./nominations/CandidatesScreen.vue'),
-  },
-  'candidates/:nomination': {
-    name: bilingual('候选人', 'Candidates'),
-    roles: MANAGERS,
-    partOf: 'candidates',
-    load: () => import('./nominations/CandidatesScreen.vue'),
-  },
+  candidates: CANDIDATES_SCREEN,
+  'candidates/publish': { ...CANDIDATES_SCREEN, partOf: 'candidates' },
+  'candidates/:nomination': { ...CANDIDATES_SCREEN, partOf: 'candidates' },
   'candidates/new': {
     name: bilingual('录入纸质报名', 'Enter a paper form'),
     roles: MANAGERS,

@@ -198,17 +198,7 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : defaultTab.to;
 
     // Today lists every entry's tasks, so it gets no badge. Counting only its own would contradict that list.
-    return [
-      {
-        name,
-        icon,
-        group,
-        to,
-        lit,
-        tasks: defaultTab.path === TODAY ? 0 : pendingTasks.length,
-        tabs,
-        otherPoll: other?.poll,
-      },
-    ];
+    const tasks = defaultTab.path === TODAY ? 0 : pendingTasks.length;
+    return [{ name, icon, group, to, lit, tasks, tabs, otherPoll: other?.poll }];
   });
 }

@@ -256,7 +256,6 @@ function quoteResolution(resolution: string): void {
             v-model="fields.summary"
             :label="t(OBJECTION.summary)"
             :hint="t(TEXTS.summaryHint)"
-            :most="200"
             :wrong="wrong['summary']"
           />
           <ChoiceField

@@ -2,7 +2,7 @@
 /** The form for a new list, or for editing an unpublished one. Saving opens the preview. */
 import { computed, useId } from 'vue';
 import { useRouter } from 'vue-router';
-import { CONVENERS } from '../../base/conveners.ts';
+import { CONVENERS, type Convener } from '../../base/conveners.ts';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -48,7 +48,7 @@ const sourceIssue = list ? undefined : takeFollowUp('list');
 if (sourceIssue) Object.assign(fields, emptyList(), TEMPLATES.opinion.fill(), { title: sourceIssue.title });
 
 /** Loads the version being edited, and the default convener. */
-const defaultsQuery = useQuery(async () => {
+const defaultsQuery = useQuery(async (): Promise<{ version: number; convener: Convener }> => {
   if (list) {
     const storedList = await readList({ community, list });
     if (!fields.purpose) Object.assign(fields, toListFields(storedList));
@@ -56,12 +56,8 @@ const defaultsQuery = useQuery(async () => {
   }
 
   const terms = await api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } });
-  return {
-    version: 0,
-    convener: terms.items.some((term) => !term.has_ended)
-      ? ('owners_committee' as const)
-      : ('preparatory_group' as const),
-  };
+  const hasCommittee = terms.items.some((term) => !term.has_ended);
+  return { version: 0, convener: hasCommittee ? 'owners_committee' : 'preparatory_group' };
 });
 
 const convener = computed({
@@ -71,6 +67,7 @@ const convener = computed({
 const subjects = Object.keys(SUBJECTS).filter((subject) => !requiresCommunityVote(subject));
 const subjectName = computed(() => SUBJECTS[fields.subject]?.name);
 const isVote = computed(() => fields.purpose === 'signed_vote');
+const isDraft = computed(() => fields.purpose === 'comments');
 const examples = computed(() =>
   (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) =>
     fields.questions.every((question) => question.text !== text),
@@ -114,22 +111,13 @@ async function leaveForm(): Promise<void> {
       <section class="card">
         <TextField v-model="fields.title" :label="t(TEXTS.title)" :most="100" :wrong="wrong['title']" />
         <TextField
-          v-if="fields.purpose === 'comments'"
           v-model="fields.text"
-          :label="t(TEXTS.draftText)"
-          :hint="t(TEXTS.draftHint)"
-          :lines="14"
+          :label="t(isDraft ? TEXTS.draftText : TEXTS.text)"
+          :hint="isDraft ? t(TEXTS.draftHint) : ''"
+          :lines="isDraft ? 14 : isVote ? 6 : 3"
           :most="30000"
           :wrong="wrong['text']"
-        />
-        <TextField
-          v-else
-          v-model="fields.text"
-          :label="t(TEXTS.text)"
-          :lines="isVote ? 6 : 3"
-          :most="30000"
-          :wrong="wrong['text']"
-          :optional="!isVote"
+          :optional="!isVote && !isDraft"
         />
         <div v-if="placeholders.length > 0" class="panel">
           <p>{{ t(TEXTS.placeholdersHint) }}</p>
@@ -143,7 +131,7 @@ async function leaveForm(): Promise<void> {
           />
         </div>
         <TextField
-          v-if="fields.purpose !== 'comments'"
+          v-if="!isDraft"
           v-model="fields.contact"
           :label="t(TEXTS.contact)"
           :hint="t(TEXTS.contactHint)"

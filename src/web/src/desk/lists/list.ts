@@ -20,5 +20,5 @@ export const readList = (path: ListPath): Promise<NamedList> =>
 export const listFileUrl = ({ community, list }: ListPath, rest: string): string =>
   `/api/v1/communities/${community}/lists/${list}/${rest}`;
 
-export const toSheetPath = ({ community, list }: ListPath, sheet: 'notice' | 'form' | 'table'): string =>
-  `/api/v1/communities/${community}/lists/${list}/sheets/${sheet}`;
+export const toSheetPath = (path: ListPath, sheet: 'notice' | 'form' | 'table'): string =>
+  listFileUrl(path, `sheets/${sheet}`);

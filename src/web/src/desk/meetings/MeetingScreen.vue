@@ -39,17 +39,11 @@ const canEdit = computed(() => isInGroup(context.community.value));
 const meetingQuery = useQuery(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
-const communityApiPath = `/api/v1/communities/${community}`;
+const printPath = (entry: string | undefined): string => `/api/v1/communities/${community}/board/${entry}/print`;
 const planLink = linkTo(`meetings/${id}/plan`, community);
 const minutesLink = linkTo(`meetings/${id}/minutes`, community);
 
-function findNextStep({
-  state,
-  day,
-  today,
-  scans,
-  resolutions,
-}: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
+function findNextStep({ state, day, today, scans, resolutions }: Meeting) {
   if (state === 'draft') return day < today ? 'record' : 'agenda';
   if (state === 'called') return day <= today ? 'record' : 'wait';
   if (state !== 'held') return undefined;
@@ -125,11 +119,7 @@ const showsQuorum = computed(() => {
       <NextFrame v-else-if="nextStep === 'wait'" :heading="t(TEXTS.waitForDay)" is-wait>
         <p>{{ t(TEXTS.waitForDayHint) }}</p>
         <template #buttons>
-          <PrintButton
-            :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
-            :name="t(TEXTS.printAgenda)"
-            main
-          />
+          <PrintButton :path="printPath(meeting.agenda_entry)" :name="t(TEXTS.printAgenda)" main />
         </template>
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'record'" :heading="t(TEXTS.recordMinutes)" :when="deadlineText">
@@ -147,14 +137,18 @@ const showsQuorum = computed(() => {
       <NextFrame v-else :heading="t(TEXTS.signMinutes)" :when="deadlineText">
         <p>{{ t(TEXTS.signHint) }}</p>
         <template #buttons>
-          <PrintButton :path="`${communityApiPath}/meetings/${id}/minutes`" :name="t(TEXTS.printMinutes)" main />
+          <PrintButton
+            :path="`/api/v1/communities/${community}/meetings/${id}/minutes`"
+            :name="t(TEXTS.printMinutes)"
+            main
+          />
           <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
         </template>
       </NextFrame>
     </div>
     <section v-if="sideTasks.length > 0" class="card"><TaskLines :tasks="sideTasks" /></section>
     <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="t(TEXTS.cancelled)" is-warning>
-      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="t(TEXTS.printNotice)" />
+      <PrintButton :path="printPath(meeting.notice_entry)" :name="t(TEXTS.printNotice)" />
       <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">
         {{ t(TEXTS.planAgain) }}
       </RouterLink>
@@ -165,11 +159,7 @@ const showsQuorum = computed(() => {
       :heading="t(summarizeMeeting(meeting))"
       :note="t(describeAttendance(meeting.members.filter(({ present }) => present).length, meeting.needed.present))"
     >
-      <PrintButton
-        :path="`${communityApiPath}/board/${meeting.notice_entry}/print`"
-        :name="t(TEXTS.printNotice)"
-        main
-      />
+      <PrintButton :path="printPath(meeting.notice_entry)" :name="t(TEXTS.printNotice)" main />
     </VerdictCard>
 
     <MinutesCard
@@ -190,7 +180,7 @@ const showsQuorum = computed(() => {
       <div class="actions">
         <PrintButton
           v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'"
-          :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
+          :path="printPath(meeting.agenda_entry)"
           :name="t(TEXTS.printAgenda)"
         />
         <template v-if="canEdit">

@@ -10,10 +10,7 @@ export const readAttendance = (community: string): Promise<Schema<'MeetingAttend
   api.GET('/api/v1/communities/{community}/meetings/attendance', { params: { path: { community } } });
 
 /** Returns the path and the `If-Match` header for a request that changes the meeting. */
-export const toUpdateParams = (
-  community: string,
-  { id, version }: Meeting,
-): { path: { community: string; meeting: string }; header: { 'If-Match': string } } => ({
+export const toUpdateParams = (community: string, { id, version }: Meeting) => ({
   path: { community, meeting: id },
   header: { 'If-Match': `"${version}"` },
 });

@@ -15,12 +15,7 @@ import { isInGroup, usePlace } from '../work.ts';
 import type { News } from './texts.ts';
 import { TEXTS } from './words.ts';
 
-const {
-  write,
-  poll = undefined,
-  label = TEXTS.post,
-  subject = undefined,
-} = defineProps<{
+const { write, poll } = defineProps<{
   write: () => News | undefined | Promise<News | undefined>;
   /** The poll that the news is about. Its convener signs the entry. */
   poll?: string;
@@ -56,7 +51,7 @@ const openEntry = (): Promise<void> =>
 <template>
   <template v-if="mayPost">
     <button type="button" :class="main ? 'button main' : 'small-button'" :disabled="sending" @click="openEntry">
-      {{ t(label) }}<span v-if="subject" class="unseen" lang="zh-CN">
+      {{ t(label ?? TEXTS.post) }}<span v-if="subject" class="unseen" lang="zh-CN">
         {{ ' ' }}{{ subject }}
       </span>
     </button>

@@ -18,6 +18,8 @@ const { wrong, signed } = defineProps<{
 }>();
 /** The fields are mutated in place, because the parent component stores them as a draft. */
 const form = defineModel<PaperForm>({ required: true });
+const OPTIONAL_FACTS = { political: 'political_status', education: 'education', occupation: 'occupation' };
+
 function answerNoToAll(): void {
   for (const name of statements) form.value.statements[name] = 'no';
 }
@@ -50,28 +52,14 @@ function answerNoToAll(): void {
   </div>
   <div class="short-fields">
     <TextField
-      v-model="form.political"
-      :label="t(TEXTS.political)"
+      v-for="(apiName, field) in OPTIONAL_FACTS"
+      :key="field"
+      v-model="form[field]"
+      :label="t(TEXTS[field])"
       :hint="t(TEXTS.optional)"
       :most="60"
       optional
-      :wrong="wrong['political_status']"
-    />
-    <TextField
-      v-model="form.education"
-      :label="t(TEXTS.education)"
-      :hint="t(TEXTS.optional)"
-      :most="60"
-      optional
-      :wrong="wrong['education']"
-    />
-    <TextField
-      v-model="form.occupation"
-      :label="t(TEXTS.occupation)"
-      :hint="t(TEXTS.optional)"
-      :most="60"
-      optional
-      :wrong="wrong['occupation']"
+      :wrong="wrong[apiName]"
     />
   </div>
   <TextField

@@ -62,7 +62,6 @@ async function submit(key: Form['key']): Promise<void> {
         :label="t(TEXTS.source)"
         :hint="t(TEXTS.sourceHint)"
         :lines="2"
-        :most="200"
         :wrong="wrong['source']"
       />
       <TimeField v-model="seedKnownAt" :label="t(TEXTS.from)" :wrong="wrong['seed_from']" />
@@ -71,8 +70,8 @@ async function submit(key: Form['key']): Promise<void> {
     </template>
     <template v-else>
       <p class="panel warn">{{ t(TEXTS.seedFixed) }}</p>
-      <TextField v-model="seed" :label="t(TEXTS.seed)" :most="200" :wrong="wrong['seed']" />
-      <TextField v-model="repeatedSeed" :label="t(TEXTS.seedAgain)" :most="200" :wrong="wrong['again']" />
+      <TextField v-model="seed" :label="t(TEXTS.seed)" :wrong="wrong['seed']" />
+      <TextField v-model="repeatedSeed" :label="t(TEXTS.seedAgain)" :wrong="wrong['again']" />
     </template>
   </FormDialog>
 </template>

@@ -1,15 +1,19 @@
 <script setup lang="ts">
 /** The parts of a form that only staff see. */
 import { computed } from 'vue';
+import { room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { statements } from '../../public/nominations/answers.ts';
 import { W as FORM_TEXTS } from '../../public/nominations/words.ts';
 import { formatEnglishMonth } from '../calendar.ts';
-import { formatAddress } from './address.ts';
 import { STATEMENTS, TEXTS } from './words.ts';
 
 const { nominee } = defineProps<{ nominee: Schema<'Nominee'> }>();
+
+/** The form stores the building with its Chinese suffix, which English must leave out. */
+const formatAddress = (address: Parameters<typeof room>[0]): Bilingual =>
+  room({ ...address, building: address.building.replace(/^([0-9A-Za-z]+)栋$/, '$1') });
 
 function formatBirth({ year, month }: Schema<'BirthMonth'>): Bilingual {
   return bilingual(`${year}年${month}月`, formatEnglishMonth(`${year}-${String(month).padStart(2, '0')}`));

@@ -58,12 +58,5 @@ function moveUp(index: number): void {
       </li>
     </ol>
   </FoldPart>
-  <TextField
-    v-if="canEdit && needsReason"
-    v-model="reason"
-    :label="t(TEXTS.reason)"
-    :lines="2"
-    :most="200"
-    :wrong="wrong"
-  />
+  <TextField v-if="canEdit && needsReason" v-model="reason" :label="t(TEXTS.reason)" :lines="2" :wrong="wrong" />
 </template>

@@ -19,7 +19,6 @@ import { createAnswerSaver, proposeAnswers } from './answers.ts';
 import { describeRound, takeApproval } from './approval.ts';
 import { listCautions } from './doubts.ts';
 import DraftForm from './DraftForm.vue';
-import GapFields from './GapFields.vue';
 import { fillForToday, listPlaceholders, type Gap } from './gaps.ts';
 import { listWarnings, needsDates, splitPlaces } from './known.ts';
 import { saveNotice } from './requests.ts';
@@ -149,7 +148,18 @@ async function closeEditor(): Promise<void> {
     <section v-for="({ value: notice }, index) in drafts" :key="notice.id" class="card">
       <h2 v-if="drafts.length > 1">{{ t(nameKind(notice.kind)) }}</h2>
       <p v-for="fault in listFaults(notice)" :key="fault" class="panel bad">{{ fault }}</p>
-      <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
+      <TextField
+        v-for="{ key, label, example, lines, isDate } in listOwnGaps(notice, index)"
+        :key="key"
+        :model-value="fields.values[key] ?? ''"
+        :label="t(label)"
+        :hint="example ? t(example) : ''"
+        :type="isDate ? 'date' : 'text'"
+        :lines="lines ?? 1"
+        :most="lines ? 10000 : 200"
+        :wrong="highlightsEmptyFields && !fields.values[key]?.trim() ? t(TEXTS.unfilled) : ''"
+        @update:model-value="fields.values[key] = $event"
+      />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
       <button type="button" class="small-button" :disabled="sending" @click="edit(notice.id)">

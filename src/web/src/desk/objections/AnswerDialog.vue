@@ -165,7 +165,6 @@ const publish = (): Promise<void> =>
         v-model="fields.summary"
         :label="t(TEXTS.summary)"
         :hint="t(TEXTS.summaryHint)"
-        :most="200"
         :wrong="wrong['summary']"
       />
       <TextField
@@ -182,7 +181,6 @@ const publish = (): Promise<void> =>
           v-model="otherNumbers"
           :label="t(TEXTS.numbers)"
           :hint="t(TEXTS.numbersHint)"
-          :most="200"
           :wrong="wrong['numbers']"
         />
       </details>

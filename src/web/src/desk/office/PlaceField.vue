@@ -2,7 +2,6 @@
 /** A field for choosing a community's province or city. */
 import { computed, useId } from 'vue';
 import { t } from '../../i18n/index.ts';
-import PlaceAdvice from './PlaceAdvice.vue';
 import {
   findChosenPlace,
   findContradictingPlace,
@@ -84,6 +83,20 @@ function switchTo(place: Place): void {
         {{ t(labelCorrection(contradicting)) }}
       </button>
     </div>
-    <PlaceAdvice v-if="described" :place="described" />
+    <div
+      v-if="described"
+      class="panel place-advice"
+      :class="{ warn: !described.supported || described.phone.law !== 'allowed' }"
+    >
+      <p v-if="!described.supported">
+        <strong>{{ t(PLACE_TEXTS.unsupported) }}</strong>
+      </p>
+      <ul class="lines">
+        <li>{{ t(described.phone.text) }}</li>
+        <li>{{ t(described.ballot.text) }}</li>
+        <li v-if="described.unusual">{{ t(described.unusual) }}</li>
+      </ul>
+      <p class="small">{{ t(described.sources) }}</p>
+    </div>
   </div>
 </template>

@@ -7,12 +7,7 @@ export async function saveFormationDay(community: string, day: string, expected:
   const { value, version } = await versioned.GET('/api/v1/communities/{community}', { params: { path } });
   if (value.group_formed_on !== expected) return;
 
-  const body = {
-    name: value.name,
-    address: value.address,
-    rules: value.rules,
-    time_zone: value.time_zone,
-    group_formed_on: day,
-  };
+  const { name, address, rules, time_zone } = value;
+  const body = { name, address, rules, time_zone, group_formed_on: day };
   await api.PUT('/api/v1/communities/{community}', { params: { path, header: { 'If-Match': version } }, body });
 }

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Warns how many registrations, ID numbers, responses and phone numbers a roll change would affect. */
+import { computed } from 'vue';
 import { count } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import PhoneChangeNote from './PhoneChangeNote.vue';
 
-defineProps<{ effects: Schema<'RollEffects'> }>();
+const { effects } = defineProps<{ effects: Schema<'RollEffects'> }>();
 const describeLapsedResponses = (lines: number) =>
   bilingual(
     `正在进行的记名表决和意见调查里，有 ${count(lines)} 户已经交的回答会不再计入，因为签名的人不再是那套房的业主。`,
@@ -26,23 +27,17 @@ const describeChangedPhones = (owners: number) =>
     `有 ${count(owners)} 位业主的手机号会新登记、更改或删除。`,
     `Owners whose phone number will be added, changed or removed: ${count(owners)}.`,
   );
+
+const warnings = computed(() => [
+  ...(effects.lost_registrations ? [describeLostRegistrations(effects.lost_registrations)] : []),
+  ...(effects.lost_id_numbers ? [describeLostIdNumbers(effects.lost_id_numbers)] : []),
+  ...(effects.lapsing_lines > 0 ? [describeLapsedResponses(effects.lapsing_lines)] : []),
+]);
 </script>
 
 <template>
-  <div
-    v-if="
-      effects.lapsing_lines > 0 || effects.changed_phones > 0 || effects.lost_registrations || effects.lost_id_numbers
-    "
-  >
-    <p v-if="effects.lost_registrations" class="panel warn">
-      <strong>{{ t(describeLostRegistrations(effects.lost_registrations)) }}</strong>
-    </p>
-    <p v-if="effects.lost_id_numbers" class="panel warn">
-      <strong>{{ t(describeLostIdNumbers(effects.lost_id_numbers)) }}</strong>
-    </p>
-    <p v-if="effects.lapsing_lines > 0" class="panel warn">
-      <strong>{{ t(describeLapsedResponses(effects.lapsing_lines)) }}</strong>
-    </p>
+  <div v-if="warnings.length > 0 || effects.changed_phones > 0">
+    <p v-for="warning in warnings" :key="warning.en" class="panel warn"><strong>{{ t(warning) }}</strong></p>
     <template v-if="effects.changed_phones > 0">
       <p><strong>{{ t(describeChangedPhones(effects.changed_phones)) }}</strong></p>
       <PhoneChangeNote :owners="effects.changed_phones" />

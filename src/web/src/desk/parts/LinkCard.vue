@@ -10,11 +10,7 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import CopyButton from './CopyButton.vue';
 
-const {
-  link,
-  words,
-  until = '',
-} = defineProps<{
+const { words } = defineProps<{
   link: string;
   /** The message to send, including the link. */
   words: Bilingual;

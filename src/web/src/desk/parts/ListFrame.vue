@@ -21,7 +21,6 @@ type Choices = Readonly<Record<string, Bilingual>>;
 
 const {
   page,
-  search = '',
   states = {},
   orders = {},
   sheet,
@@ -76,7 +75,7 @@ const save = (): Promise<void> =>
 
 const TEXTS = {
   find: bilingual('查找', 'Find'),
-  show: bilingual('显示', 'Show'),
+  state: bilingual('显示', 'Show'),
   order: bilingual('排序', 'Sort by'),
   none: bilingual('没有符合的内容。', 'No results.'),
 };
@@ -99,22 +98,16 @@ const totalLabel = computed(() =>
         />
         <button type="submit" class="small-button">{{ t(TEXTS.find) }}</button>
       </template>
-      <select
-        v-if="Object.keys(states).length > 1"
-        :value="filters.state"
-        :aria-label="t(TEXTS.show)"
-        @change="setFilter('state', ($event.target as HTMLSelectElement).value)"
-      >
-        <option v-for="(name, value) in states" :key="value" :value="value">{{ t(name) }}</option>
-      </select>
-      <select
-        v-if="Object.keys(orders).length > 1"
-        :value="filters.order"
-        :aria-label="t(TEXTS.order)"
-        @change="setFilter('order', ($event.target as HTMLSelectElement).value)"
-      >
-        <option v-for="(name, value) in orders" :key="value" :value="value">{{ t(name) }}</option>
-      </select>
+      <template v-for="(choices, filter) in { state: states, order: orders }" :key="filter">
+        <select
+          v-if="Object.keys(choices).length > 1"
+          :value="filters[filter]"
+          :aria-label="t(TEXTS[filter])"
+          @change="setFilter(filter, ($event.target as HTMLSelectElement).value)"
+        >
+          <option v-for="(name, value) in choices" :key="value" :value="value">{{ t(name) }}</option>
+        </select>
+      </template>
       <slot name="more" />
       <span v-if="total !== undefined" class="soft small" role="status">{{ t(totalLabel) }}</span>
       <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save">

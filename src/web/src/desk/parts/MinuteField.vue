@@ -4,21 +4,15 @@ import { reactive, watch } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { clock, fromLocal, toLocal } from '../local-time.ts';
 
-const { label, wrong = '' } = defineProps<{ label: string; wrong?: string | undefined }>();
+defineProps<{ label: string; wrong?: string | undefined }>();
 /** An RFC 3339 timestamp, or empty while the date or time is incomplete. */
 const time = defineModel<string>({ required: true });
 const { day, minutes } = toLocal(time.value);
 const entered = reactive({ day, clock: day && clock(minutes) });
-watch(
-  entered,
-  () =>
-    (time.value =
-      entered.clock &&
-      fromLocal({
-        day: entered.day,
-        minutes: Number(entered.clock.slice(0, 2)) * 60 + Number(entered.clock.slice(3, 5)),
-      })),
-);
+watch(entered, ({ day, clock }) => {
+  const minutes = Number(clock.slice(0, 2)) * 60 + Number(clock.slice(3, 5));
+  time.value = clock && fromLocal({ day, minutes });
+});
 
 const DAY = bilingual('日期', 'date');
 const TIME = bilingual('时刻（北京时间）', 'time (Beijing)');

@@ -4,11 +4,7 @@ import { computed, useId } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { clock, fromLocal, toLocal } from '../local-time.ts';
 
-const {
-  label,
-  ends = false,
-  wrong = '',
-} = defineProps<{
+const { ends } = defineProps<{
   label: string;
   /** Whether this is an end time, in which case midnight is shown as 24:00 on the previous day. */
   ends?: boolean;

@@ -17,6 +17,7 @@ import { readRulings } from './rulings.ts';
 import { TEXTS } from './words.ts';
 
 const { community, poll, state } = defineProps<{ community: string; poll: string; state: Phase | undefined }>();
+const path = { community, poll };
 const emit = defineEmits<{ changed: [] }>();
 
 const query = useQuery(async () => {
@@ -68,8 +69,7 @@ watch(
     <ProposalCard
       v-for="proposal in rulings.proposals"
       :key="proposal.number"
-      :community="community"
-      :poll="poll"
+      v-bind="path"
       :proposal="proposal"
       :agenda="rulings.agenda"
       @changed="refresh"
@@ -94,15 +94,14 @@ watch(
     <p v-if="state === 'counted' || state === 'published'">{{ t(TEXTS.objectFirst) }}</p>
     <p>{{ t(TEXTS.how) }}</p>
     <button type="button" class="button" @click="isProposing = true">{{ t(TEXTS.propose) }}</button>
-    <OrderScanButton v-for="order in orders" :key="order.number" :community="community" :poll="poll" :ruling="order" />
+    <OrderScanButton v-for="order in orders" :key="order.number" v-bind="path" :ruling="order" />
   </FoldPart>
   <FoldPart v-else-if="rulings && !heading && isExcluded" :icon="Gavel" :title="t(TEXTS.folded)">
     <p>{{ t(TEXTS.askAnother) }}</p>
   </FoldPart>
   <ProposeDialog
     v-if="rulings && isProposing"
-    :community="community"
-    :poll="poll"
+    v-bind="path"
     :rulings="rulings"
     :agenda="rulings.agenda"
     @close="isProposing = false"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows an office's most urgent task, four totals and a searchable list of its communities. */
-import { Building2, CircleAlert, Clock, Download, Vote } from 'lucide';
+import { Building2, CircleAlert, Clock, Download, Vote, type IconNode } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { count } from '../../base/figures.ts';
@@ -10,7 +10,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { toQueryString, useQuery } from '../../base/query.ts';
-import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -65,8 +65,14 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const nameCommunities = (total: number): Bilingual =>
-    total === 1 ? bilingual('个小区', 'community') : bilingual('个小区', 'communities');
+  const toAlert = (state: 'waiting' | 'overdue', icon: IconNode, tone: string, total: number) => ({
+    state,
+    name: TEXTS[state],
+    icon,
+    tone: total > 0 ? tone : '',
+    total,
+    caption: total === 1 ? bilingual('个小区', 'community') : bilingual('个小区', 'communities'),
+  });
   return [
     {
       state: '',
@@ -84,22 +90,8 @@ const tiles = computed(() => {
       total: polls,
       caption: bilingual(`场，${voting} 个小区正在投票`, `(communities voting: ${voting})`),
     },
-    {
-      state: 'waiting',
-      name: TEXTS.waiting,
-      icon: Clock,
-      tone: waiting > 0 ? 'warn' : '',
-      total: waiting,
-      caption: nameCommunities(waiting),
-    },
-    {
-      state: 'overdue',
-      name: TEXTS.overdue,
-      icon: CircleAlert,
-      tone: overdue > 0 ? 'bad' : '',
-      total: overdue,
-      caption: nameCommunities(overdue),
-    },
+    toAlert('waiting', Clock, 'warn', waiting),
+    toAlert('overdue', CircleAlert, 'bad', overdue),
   ];
 });
 
@@ -112,13 +104,9 @@ const tabs = computed(() => [
 ]);
 
 const { sending, problem, send } = useForm();
+const sheetPath = computed(() => `/api/v1/offices/${office.id}/overview${toQueryString(filters.value)}`);
 const saveSpreadsheet = (): Promise<void> =>
-  send(() =>
-    saveSheet(
-      `/api/v1/offices/${office.id}/overview${toQueryString(filters.value)}`,
-      `${office.name} ${t(TEXTS.overview)}`,
-    ),
-  );
+  send(() => saveSheet(sheetPath.value, `${office.name} ${t(TEXTS.overview)}`));
 </script>
 
 <template>

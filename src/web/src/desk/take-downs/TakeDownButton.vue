@@ -14,21 +14,12 @@ import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { listed } from '../words.ts';
-import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
 import UndoButton from './UndoButton.vue';
 import { SCOPES, STILL_PUBLIC_NOTES, TEXTS, type Scope, type Subject } from './words.ts';
 
-const {
-  subject,
-  id,
-  number = 0,
-  hasFiles = false,
-  needsSupervisor = false,
-  mark,
-  name,
-  remains,
-} = defineProps<{
+const { subject, id, number, hasFiles, needsSupervisor, mark, name } = defineProps<{
   subject: Subject;
   /** For a comment, the id of its list. For a reply, the number of its issue. */
   id: string;
@@ -44,11 +35,12 @@ const {
   remains?: Bilingual | undefined;
 }>();
 const emit = defineEmits<{ done: [] }>();
-const { community } = usePlace();
+const { community, hasRole, isInGroup } = usePlace();
+const buttonClass = computed(() => (subject === 'entry' ? 'button' : 'small-button'));
 
 const activeScope = computed(() => (mark && !mark.undone ? mark.scope : undefined));
 const mayReadOriginal = computed(
-  () => activeScope.value !== undefined && mark?.by !== 'staff' && rolesIn(community.value).includes('supervisor'),
+  () => activeScope.value !== undefined && mark?.by !== 'staff' && hasRole('supervisor'),
 );
 const showsOriginal = ref(false);
 
@@ -58,10 +50,8 @@ const shortName = computed(() =>
 );
 
 const scopes = computed((): Scope[] => {
-  const isIndependent =
-    !isInGroup(community.value) &&
-    rolesIn(community.value).some((role) => role === 'supervisor' || role === 'operator');
-  if (!isIndependent && (needsSupervisor || subject === 'petition' || !isInGroup(community.value))) return [];
+  const isIndependent = !isInGroup.value && hasRole('supervisor', 'operator');
+  if (!isIndependent && (needsSupervisor || subject === 'petition' || !isInGroup.value)) return [];
 
   const isStillPublic: Record<Scope, boolean> = {
     files: hasFiles,
@@ -86,7 +76,7 @@ async function takeDown(key: Form['key']): Promise<void> {
   if (scope === '' || ground === '' || !community.value) return;
 
   const path = { community: community.value.community };
-  const body = { subject, id, number, scope, ground, reason };
+  const body = { subject, id, number: number ?? 0, scope, ground, reason };
   const result = await api.POST('/api/v1/communities/{community}/take-downs', {
     params: { path },
     headers: key(body),
@@ -105,21 +95,11 @@ async function takeDown(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <button
-    v-if="scopes.length > 0"
-    type="button"
-    :class="subject === 'entry' ? 'button' : 'small-button'"
-    @click="isOpen = true"
-  >
+  <button v-if="scopes.length > 0" type="button" :class="buttonClass" @click="isOpen = true">
     {{ t(TEXTS.takeDown) }}
   </button>
   <UndoButton v-if="mark" :mark="mark" :large="subject === 'entry'" @done="emit('done')" />
-  <button
-    v-if="mayReadOriginal"
-    type="button"
-    :class="subject === 'entry' ? 'button' : 'small-button'"
-    @click="showsOriginal = true"
-  >
+  <button v-if="mayReadOriginal" type="button" :class="buttonClass" @click="showsOriginal = true">
     {{ t(TEXTS.readOriginal) }}
   </button>
   <OriginalDialog
@@ -140,7 +120,7 @@ async function takeDown(key: Form['key']): Promise<void> {
     :submit="takeDown"
     @close="isOpen = false"
   >
-    <p class="panel warn">{{ t(isInGroup(community) ? TEXTS.warning : TEXTS.supervisorWarning) }}</p>
+    <p class="panel warn">{{ t(isInGroup ? TEXTS.warning : TEXTS.supervisorWarning) }}</p>
     <p>{{ t(remains ?? STILL_PUBLIC_NOTES[subject]) }}</p>
     <ChoiceField
       v-if="asksScope"

@@ -37,10 +37,10 @@ const target = computed(() => {
 });
 
 /** Returns the path of the content's screen. Petitions and issues have no individual screens. */
-const findScreen = ({ subject, subject_id: id }: TakeDownItem): string | undefined =>
-  ({ entry: `board/${id}`, list: `lists/${id}`, comment: `lists/${id}`, petition: undefined, issue: undefined })[
-    subject
-  ];
+function findScreen({ subject, subject_id: id }: TakeDownItem): string | undefined {
+  if (subject === 'entry') return `board/${id}`;
+  return subject === 'list' || subject === 'comment' ? `lists/${id}` : undefined;
+}
 
 /** Used as a `key`: incrementing it reloads the list. */
 const reloadCount = ref(0);

@@ -7,17 +7,17 @@ import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import ReturningText from './ReturningText.vue';
 import { TEXTS } from './words.ts';
 
-const { mark, large = false } = defineProps<{ mark: TakeDownMark; large?: boolean }>();
+const { mark, large } = defineProps<{ mark: TakeDownMark; large?: boolean }>();
 const emit = defineEmits<{ done: [] }>();
-const { community } = usePlace();
+const { community, hasRole } = usePlace();
 
 /** In order of precedence, for users who have several roles. */
 const ROLES = ['chair', 'member', 'supervisor', 'operator'] as const;
-const role = computed(() => ROLES.find((candidate) => rolesIn(community.value).includes(candidate)));
+const role = computed(() => ROLES.find((candidate) => hasRole(candidate)));
 const mayUndo = computed(() => role.value !== undefined && mark.undoable_by.includes(role.value));
 const isStaff = computed(() => role.value === 'chair' || role.value === 'member');
 const needsSupervisor = computed(() => isStaff.value && !mayUndo.value && mark.undoable_by.includes('supervisor'));

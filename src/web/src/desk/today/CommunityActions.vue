@@ -10,23 +10,14 @@ import { linkTo } from '../link.ts';
 const { list } = defineProps<{ community: string; list: Schema<'EstateTasks'> }>();
 const actions = computed(() => {
   const hasTask = (kind: string): boolean => list.tasks.some((task) => task.kind === kind);
+  const hasRoll = !hasTask('roll_missing');
   // The first poll is started from its own task, and must be filed before another can start.
-  const mayStartPoll =
-    !hasTask('roll_missing') && !hasTask('poll_missing') && list.polls.every((poll) => !poll.is_first);
+  const mayStartPoll = hasRoll && !hasTask('poll_missing') && list.polls.every((poll) => !poll.is_first);
+  const mayMeet = list.committee?.in_office === true;
   return [
     { path: 'board/new', icon: Megaphone, name: bilingual('发公告', 'Post a notice'), isUsable: true },
-    {
-      path: 'lists',
-      icon: MessagesSquare,
-      name: bilingual('问问业主', 'Ask the owners'),
-      isUsable: !hasTask('roll_missing'),
-    },
-    {
-      path: 'meetings/new',
-      icon: Users,
-      name: bilingual('开会', 'Hold a meeting'),
-      isUsable: list.committee?.in_office === true,
-    },
+    { path: 'lists', icon: MessagesSquare, name: bilingual('问问业主', 'Ask the owners'), isUsable: hasRoll },
+    { path: 'meetings/new', icon: Users, name: bilingual('开会', 'Hold a meeting'), isUsable: mayMeet },
     { path: 'polls/new', icon: Vote, name: bilingual('发起表决', 'Start a poll'), isUsable: mayStartPoll },
   ].filter(({ isUsable }) => isUsable);
 });

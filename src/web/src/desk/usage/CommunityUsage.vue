@@ -54,13 +54,9 @@ function editLimit(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
 }
 
 const { sending, problem, send } = useForm();
+const sheetPath = computed(() => `/api/v1/system/usage/communities${toQueryString(filters.value)}`);
 const saveSpreadsheet = (): Promise<void> =>
-  send(() =>
-    saveSheet(
-      `/api/v1/system/usage/communities${toQueryString(filters.value)}`,
-      `${t(TEXTS.communities)} ${month.value}`,
-    ),
-  );
+  send(() => saveSheet(sheetPath.value, `${t(TEXTS.communities)} ${month.value}`));
 </script>
 
 <template>
