@@ -28,13 +28,13 @@ import PrintButton from '../parts/PrintButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
-const isRehearsal = computed(() => context.community.value?.rehearsal_of !== undefined);
-const tasks = computed(() => listTasks(context.community.value, ({ area }) => area === 'board'));
+const { community: communityWork, isInGroup } = usePlace();
+const isRehearsal = computed(() => communityWork.value?.rehearsal_of !== undefined);
+const tasks = computed(() => listTasks(communityWork.value, ({ area }) => area === 'board'));
 const communityChatMessage = {
   title: chineseOnly('小区主页'),
   lines: [chineseOnly('看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。')],
@@ -48,7 +48,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.board) }}</h1>
-  <PageActions v-if="isInGroup(context.community.value)">
+  <PageActions v-if="isInGroup">
     <RouterLink class="button main" :to="linkTo('board/new', community)">{{ t(TEXTS.writeNotice) }}</RouterLink>
   </PageActions>
   <p v-if="isRehearsal" class="panel">{{ t(TEXTS.noPage) }}</p>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Shows one board entry, with buttons to print it, correct it or take it down. */
 import { Megaphone } from 'lucide';
-import { computed } from 'vue';
 import { KINDS, TAKEN_DOWN, type BoardEntry } from '../../base/board.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -19,14 +18,13 @@ import PrintButton from '../parts/PrintButton.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { describeEntryRemains } from '../take-downs/words.ts';
 import VerdictCard from '../term/VerdictCard.vue';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import './board.css';
 import { formatNoticeBody, toNoticeParts } from './paper.ts';
 import { DRAFTS, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const context = usePlace();
-const canEdit = computed(() => isInGroup(context.community.value));
+const { community: communityWork, isInGroup: canEdit } = usePlace();
 
 /** These entries cannot be changed, because the server generated them and they contain no names. */
 const isPermanent = ({ origin }: BoardEntry): boolean => origin === 'result' || origin === 'setting';
@@ -78,7 +76,7 @@ const entryQuery = useQuery(async () => {
           :main="!entry.corrected_by"
         />
         <a
-          v-if="!context.community.value?.rehearsal_of"
+          v-if="!communityWork?.rehearsal_of"
           class="button"
           :href="`/e/${community}#/board/${id}`"
           target="_blank"

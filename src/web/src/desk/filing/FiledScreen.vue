@@ -7,11 +7,11 @@ import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { listPolls } from '../polls.ts';
 import { nameState } from '../words.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { isInGroup } = usePlace();
 const pollsQuery = useQuery(async () =>
   (await listPolls(community)).filter(({ state }) => ['final', 'filed', 'cancelled'].includes(state)).reverse(),
 );
@@ -50,7 +50,7 @@ const pollsQuery = useQuery(async () =>
     </section>
   </AskedPart>
   <PageActions>
-    <RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">
+    <RouterLink v-if="isInGroup" class="button" :to="linkTo('polls/new', community)">
       {{ t(TEXTS.newPoll) }}
     </RouterLink>
   </PageActions>

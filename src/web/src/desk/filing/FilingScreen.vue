@@ -31,7 +31,7 @@ import { findFilingDay } from '../timeline/dates.ts';
 import { isCounted } from '../timeline/progress.ts';
 import { WARNING_PLACES } from '../timeline/warnings.ts';
 import { tell } from '../told.ts';
-import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import FilesButton from './FilesButton.vue';
 import './filing.css';
 import FinishPart from './FinishPart.vue';
@@ -48,7 +48,7 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 /** The screen where each missing requirement can be resolved. */
 const REMEDIES: Readonly<Record<string, string>> = { result_not_posted: 'notices', objections: 'objections' };
-const context = usePlace();
+const { community: communityWork, taskList, isInGroup: mayEdit } = usePlace();
 
 const filingQuery = useQuery(async () => {
   const [details, filing] = await Promise.all([
@@ -57,10 +57,10 @@ const filingQuery = useQuery(async () => {
     loadWork(),
   ]);
 
-  const tasks = tasksOf(context.community.value)?.tasks ?? [];
+  const tasks = taskList.value?.tasks ?? [];
   const due = findFilingDay(poll, tasks);
   const seesAreas =
-    maySeeExactFigures(context.community.value) ||
+    maySeeExactFigures(communityWork.value) ||
     (isCounted(details.state) && (await readResult(poll)).result.edition === 'full');
   const papers = listPapers(filing, details.items.some(hasShares), seesAreas);
 
@@ -79,7 +79,6 @@ const filingQuery = useQuery(async () => {
     warnings: filing.warnings.filter(({ key }) => key !== 'officers_missing'),
   };
 });
-const mayEdit = computed(() => isInGroup(context.community.value));
 const refresh = (): Promise<void> => filingQuery.again();
 
 const { sending, problem, send } = useForm();

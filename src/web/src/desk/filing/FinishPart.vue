@@ -5,21 +5,17 @@ import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { readProgress } from '../timeline/progress.ts';
 import StepButton from '../timeline/StepButton.vue';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string; opensAtOnce: boolean }>();
 defineEmits<{ done: [] }>();
 const progressQuery = useQuery(() => readProgress(community, poll));
-const context = usePlace();
+const { isChair } = usePlace();
 </script>
 
 <template>
-  <AskedPart
-    v-if="rolesIn(context.community.value).includes('chair')"
-    v-slot="{ value: progress }"
-    :asked="progressQuery"
-  >
+  <AskedPart v-if="isChair" v-slot="{ value: progress }" :asked="progressQuery">
     <StepButton :progress="progress" main :opens-at-once="opensAtOnce" :label="TEXTS.finish" @done="$emit('done')" />
   </AskedPart>
   <p v-else>{{ t(TEXTS.chairFinishes) }}</p>

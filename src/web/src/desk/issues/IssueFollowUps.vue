@@ -6,7 +6,7 @@ import type { Schema } from '../../base/query.ts';
 import { LINK_LABELS, STAGES } from '../../community/issues/words.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
-import { tasksOf, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { startIssueFollowUp, type FollowUpKind } from './follow-up.ts';
 import MeetingOutcome from './MeetingOutcome.vue';
 import { TEXTS } from './words.ts';
@@ -20,10 +20,10 @@ const { community, issue } = defineProps<{
 defineEmits<{ quote: [string] }>();
 const router = useRouter();
 const ROUTES: Readonly<Record<FollowUpKind, string>> = { meeting: 'meetings', list: 'lists', poll: 'polls' };
-const context = usePlace();
+const { taskList } = usePlace();
 /** Only a committee in office can meet. */
 const kinds = computed((): FollowUpKind[] =>
-  tasksOf(context.community.value)?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll'],
+  taskList.value?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll'],
 );
 
 const linkUrl = ({ kind, id }: Schema<'IssueLink'>): string =>

@@ -1,19 +1,18 @@
 <script setup lang="ts">
 /** The objections to a consultation. They are shown separately from its result. */
-import { computed, ref, shallowRef } from 'vue';
+import { ref, shallowRef } from 'vue';
 import type { Schema } from '../../base/query.ts';
 import { describeObjectionCounts } from '../../community/issues/issue.ts';
 import { TEXTS as PUBLIC } from '../../community/issues/words.ts';
 import { t } from '../../i18n/index.ts';
 import { TEXTS as OBJECTION } from '../objections/words.ts';
 import { mayOpen } from '../screens.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import EnterDialog from './EnterDialog.vue';
 import IssueQueue from './IssueQueue.vue';
 
 defineProps<{ community: string; list: string }>();
-const { community: communityWork } = usePlace();
-const canHandle = computed(() => mayOpen('issues', rolesIn(communityWork.value)));
+const { community: communityWork, roles } = usePlace();
 const counts = shallowRef<Schema<'IssueFigures'>>();
 const showsEnterDialog = ref(false);
 /** Used as a `key`: incrementing it reloads the objections. */
@@ -21,7 +20,7 @@ const reloadCount = ref(0);
 </script>
 
 <template>
-  <section v-if="canHandle" class="card">
+  <section v-if="mayOpen('issues', roles)" class="card">
     <header v-if="counts">
       <h2>{{ t(describeObjectionCounts(counts)) }}</h2>
       <p>{{ t(PUBLIC.objectionNote) }}</p>

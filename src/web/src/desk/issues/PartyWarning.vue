@@ -8,7 +8,7 @@ import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { grantable, readCompany, readStaff } from '../people/staff.ts';
 import type { Grant } from '../screen.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { describeMissingAccount, TEXTS } from './words.ts';
 
 const { community, party } = defineProps<{ community: string; party: Party | '' }>();
@@ -18,7 +18,7 @@ const PARTY_ROLES: Readonly<Partial<Record<Party | '', Grant>>> = {
   residents_committee: 'supervisor',
   party_branch: 'supervisor',
 };
-const context = usePlace();
+const { roles } = usePlace();
 const staff = useQuery(async () => (await Promise.all([readStaff(community), readCompany(community)])).flat());
 const missingRole = computed(() => {
   const partyRole = PARTY_ROLES[party];
@@ -29,10 +29,7 @@ const missingRole = computed(() => {
 <template>
   <p v-if="party && missingRole" class="panel warn" role="status">
     {{ t(describeMissingAccount(PARTIES[party])) }}
-    <RouterLink
-      v-if="grantable(rolesIn(context.community.value)).includes(missingRole)"
-      :to="linkTo('people', community)"
-    >
+    <RouterLink v-if="grantable(roles).includes(missingRole)" :to="linkTo('people', community)">
       {{ t(TEXTS.goToInvite) }}
     </RouterLink>
     <template v-else>{{ t(missingRole === 'supervisor' ? TEXTS.operatorInvites : TEXTS.chairInvites) }}</template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows one consultation at any stage, from draft to result. */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { PURPOSES } from '../../base/purposes.ts';
@@ -10,7 +10,7 @@ import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { labelled } from '../words.ts';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import CommentsPart from './CommentsPart.vue';
 import DraftPart from './DraftPart.vue';
 import EvidenceCard from './EvidenceCard.vue';
@@ -26,8 +26,7 @@ import { periodLabel, scopeLabel, stateLabel, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
-const context = usePlace();
-const mayAct = computed(() => isInGroup(context.community.value));
+const { isInGroup: mayAct } = usePlace();
 const listQuery = useQuery(() => readList(path));
 const showsResponses = ref(false);
 async function reload(): Promise<void> {

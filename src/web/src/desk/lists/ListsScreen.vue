@@ -11,7 +11,7 @@ import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import VerdictCard from '../term/VerdictCard.vue';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { draftKey, type ListFields } from './form.ts';
 import type { NamedList } from './list.ts';
 import ListRows from './ListRows.vue';
@@ -19,7 +19,7 @@ import TemplateButtons from './TemplateButtons.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { isInGroup } = usePlace();
 const router = useRouter();
 const listsQuery = useQuery(() =>
   api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } }),
@@ -53,14 +53,14 @@ function startFromTemplate(fields: ListFields): void {
     <section v-if="running.length + drafts.length > 0" class="card">
       <ListRows :community="community" :lists="[...running, ...drafts]" />
     </section>
-    <TemplateButtons v-if="isInGroup(context.community.value)" @pick="startFromTemplate" />
+    <TemplateButtons v-if="isInGroup" @pick="startFromTemplate" />
     <section v-if="ended.length > 0" class="card">
       <h2>{{ t(TEXTS.endedLists) }}</h2>
       <ListRows :community="community" :lists="ended" />
     </section>
   </AskedPart>
   <PageActions>
-    <RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">
+    <RouterLink v-if="isInGroup" class="button" :to="linkTo('polls/new', community)">
       {{ t(TEXTS.newPoll) }}
     </RouterLink>
   </PageActions>

@@ -16,7 +16,7 @@ import { linkTo } from '../link.ts';
 import ListTable from '../parts/ListTable.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { readList } from './list.ts';
 import './lists.css';
 import { TEXTS } from './words.ts';
@@ -28,7 +28,7 @@ type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
-const context = usePlace();
+const { isInGroup } = usePlace();
 const amount = ref<number | null>(null);
 const flats = ref<Flat[]>([]);
 const sharesQuery = useQuery(async () => {
@@ -153,7 +153,7 @@ const save = (): Promise<void> =>
           <td class="number">{{ t(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td>
         </tr>
       </ListTable>
-      <div v-if="isInGroup(context.community.value)" class="actions kept">
+      <div v-if="isInGroup" class="actions kept">
         <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.saveShares) }}</button>
         <span class="soft">{{ t(TEXTS.sharesPublic) }}</span>
       </div>

@@ -19,7 +19,7 @@ const FEW_VOTERS = 30;
 
 const { poll } = defineProps<{ poll: PollText; voters: number }>();
 const router = useRouter();
-const context = usePlace();
+const { community: communityWork } = usePlace();
 const matters = computed(() =>
   poll.questions.length === 0
     ? [undefined]
@@ -27,7 +27,7 @@ const matters = computed(() =>
 );
 
 function convertToRecordedVote(matter: Question | undefined): void {
-  const community = context.community.value?.community ?? '';
+  const community = communityWork.value?.community ?? '';
   saveDraft(draftKey(community), fromPoll(poll, matter));
   void router.push(linkTo('lists/new', community));
 }

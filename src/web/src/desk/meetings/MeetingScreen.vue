@@ -15,7 +15,7 @@ import NextFrame from '../timeline/NextFrame.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import { hasPassed, type Meeting } from './meeting.ts';
 import { readMeeting } from './requests.ts';
 import MinutesCard from './MinutesCard.vue';
@@ -34,8 +34,7 @@ import {
 } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const context = usePlace();
-const canEdit = computed(() => isInGroup(context.community.value));
+const { community: communityWork, isInGroup: canEdit } = usePlace();
 const meetingQuery = useQuery(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
@@ -58,7 +57,7 @@ const deadlineText = computed(() => {
 
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
   const [overdueRow] = listTasks(
-    context.community.value,
+    communityWork.value,
     ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
   );
   const due = findDueDate(duty);
@@ -81,7 +80,7 @@ const residentsReminder = computed(() => {
   return due && nextStep.value === 'agenda' ? formatAgendaReminder(byDay(due)) : undefined;
 });
 const sideTasks = computed(() =>
-  listTasks(context.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
+  listTasks(communityWork.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
 );
 
 /** Vacancies affect the quorum and majority, so the committee should see those figures before it meets. */

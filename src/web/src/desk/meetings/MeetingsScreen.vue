@@ -16,7 +16,7 @@ import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { labelled } from '../words.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import './meetings.css';
 import { readAttendance } from './requests.ts';
 import {
@@ -29,7 +29,7 @@ import {
 } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { community: communityWork, isInGroup } = usePlace();
 const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
   api.GET('/api/v1/communities/{community}/meetings', {
     params: { path: { community }, query: cursor ? { cursor } : {} },
@@ -44,7 +44,7 @@ const membersWithMeetings = computed(() => attendance.value?.members.filter(({ m
 const isAbsentee = ({ reaches_limit: reachesLimit, meetings }: { reaches_limit: boolean; meetings: number }): boolean =>
   reachesLimit && meetings > 1;
 const absenteeCount = computed(() => membersWithMeetings.value.filter(isAbsentee).length);
-const tasks = computed(() => listTasks(context.community.value, ({ area }) => area === 'meeting'));
+const tasks = computed(() => listTasks(communityWork.value, ({ area }) => area === 'meeting'));
 
 const verdict = computed(() => {
   const hasEnded = attendance.value?.term_has_ended;
@@ -73,11 +73,7 @@ const verdict = computed(() => {
       <RouterLink v-if="hasEnded !== false" class="button" :to="linkTo('term', community)">
         {{ t(TEXTS.toTerm) }}
       </RouterLink>
-      <RouterLink
-        v-else-if="isInGroup(context.community.value)"
-        class="button main"
-        :to="linkTo('meetings/new', community)"
-      >
+      <RouterLink v-else-if="isInGroup" class="button main" :to="linkTo('meetings/new', community)">
         {{ t(TEXTS.planMeeting) }}
       </RouterLink>
     </VerdictCard>

@@ -3,7 +3,6 @@
  * Turns something that was published into a board entry, ready to post and print. Unlike a poll's notice, an entry
  * starts no period and holds up no step.
  */
-import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
@@ -11,7 +10,7 @@ import { chineseOnly, t, type Bilingual } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import type { News } from './texts.ts';
 import { TEXTS } from './words.ts';
 
@@ -25,8 +24,7 @@ const { write, poll } = defineProps<{
   main?: boolean;
 }>();
 const router = useRouter();
-const context = usePlace();
-const mayPost = computed<boolean>(() => isInGroup(context.community.value));
+const { community: communityWork, isInGroup: mayPost } = usePlace();
 const { sending, problem, send } = useForm();
 
 async function addPoll(community: string, news: News): Promise<object> {
@@ -39,7 +37,7 @@ async function addPoll(community: string, news: News): Promise<object> {
 
 const openEntry = (): Promise<void> =>
   send(async () => {
-    const community = context.community.value?.community ?? '';
+    const community = communityWork.value?.community ?? '';
     const news = await write();
     if (!news) throw new Refused('nothing_to_post', t(TEXTS.nothing), 409);
 

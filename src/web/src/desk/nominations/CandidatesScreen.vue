@@ -12,7 +12,7 @@ import { useKeys } from '../keys.ts';
 import { openDueNotices } from '../notices/open-due.ts';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
-import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import '../parts/review.css';
 import './candidates.css';
 import DoubtList from './DoubtList.vue';
@@ -33,9 +33,7 @@ const route = useRoute();
 const router = useRouter();
 const electionQuery = useQuery(() => loadElection(place));
 
-const context = usePlace();
-const isReviewer = computed<boolean>(() => isInGroup(context.community.value));
-const isChair = computed<boolean>(() => rolesIn(context.community.value).includes('chair'));
+const { isChair, isInGroup: isReviewer } = usePlace();
 const isPublishing = computed<boolean>(() => route.path === candidatesPath(place, 'publish'));
 
 const takesNominations = computed<boolean>(() => {

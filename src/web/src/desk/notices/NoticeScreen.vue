@@ -3,7 +3,7 @@
  * Shows drafts to finalise, and final notices to print, post and photograph. Notices that are due together keep their
  * own texts and digests, but are handled in one go.
  */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
@@ -13,7 +13,7 @@ import { nameKind } from '../../public/notices/words.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { readProgress } from '../timeline/progress.ts';
-import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import DetourPanel from './DetourPanel.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
@@ -31,9 +31,7 @@ const { community, poll, notice } = defineProps<{
   notice: string;
 }>();
 const path = { community, poll };
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
-const canEdit = computed(() => isInGroup(context.community.value));
+const { roles, isInGroup: canEdit } = usePlace();
 
 const noticeQuery = useQuery(async () => {
   const [{ poll: pollDetails, timeline }, all] = await Promise.all([

@@ -19,7 +19,7 @@ import NewsList from '../news/NewsList.vue';
 import ListTable from '../parts/ListTable.vue';
 import { readProgress } from '../timeline/progress.ts';
 import { isUnposted } from '../timeline/warnings.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
 import DetourPanel from './DetourPanel.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
@@ -33,8 +33,7 @@ type Notice = Schema<'Notice'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const context = usePlace();
-const canEdit = computed(() => isInGroup(context.community.value));
+const { isInGroup: canEdit } = usePlace();
 const router = useRouter();
 
 const screenQuery = useQuery(async () => {

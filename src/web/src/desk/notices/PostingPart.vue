@@ -11,7 +11,7 @@ import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { quiet, told } from '../told.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import DroppedPlaces from './DroppedPlaces.vue';
 import DropPlaceDialog from './DropPlaceDialog.vue';
 import type { Due } from './due.ts';
@@ -62,8 +62,8 @@ async function onPostingRecorded(): Promise<void> {
   void loadWork();
 }
 
-const context = usePlace();
-const isChair = computed(() => canEdit && rolesIn(context.community.value).includes('chair'));
+const { hasRole } = usePlace();
+const isChair = computed(() => canEdit && hasRole('chair'));
 const boardToDrop = shallowRef<Board>();
 const placesKey = computed(() => JSON.stringify(notices.map(({ places }) => places)));
 const initialPlacesKey = placesKey.value;

@@ -9,7 +9,7 @@ import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { readTimeline } from '../timeline/progress.ts';
 import { told } from '../told.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
 import { listNotices, readNotices } from './requests.ts';
 import { TEXTS } from './words.ts';
@@ -27,7 +27,7 @@ const {
   kind: string;
 }>();
 const path = { community, poll };
-const context = usePlace();
+const { isInGroup } = usePlace();
 const router = useRouter();
 
 /** Leaves out drafts and notices that were written for an earlier list of candidates or result. */
@@ -50,7 +50,7 @@ async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefine
     warnings.some((warning) => warning.notice === kind && warning.code === code);
 
   if (final && hasWarning('notice_unposted')) return final.id;
-  if (!isInGroup(context.community.value)) return final?.id;
+  if (!isInGroup.value) return final?.id;
   // A list that was published again needs a new notice, and so does each new ruling.
   const needsNew = hasWarning('notice_unwritten') || kind === 'correction';
   return (draft ?? (needsNew ? undefined : final) ?? (await draftNotice(path, { kind }))).id;

@@ -19,7 +19,7 @@ import FormActions from '../parts/FormActions.vue';
 import { addressOf } from '../roll/flats.ts';
 import { refuseFields } from '../validate.ts';
 import { labelled } from '../words.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import {
   DECISIONS,
   validateAnswer,
@@ -53,8 +53,8 @@ const flat = computed(() => {
   return details?.flat ? addressOf(details.flat) : details?.room;
 });
 
-const context = usePlace();
-const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
+const { poll: pollWork, roles } = usePlace();
+const isSupervisor = computed(() => roles.value.includes('supervisor'));
 const FLAT = bilingual('异议针对：', 'Flat concerned: ');
 const ASK_SUPERVISOR = bilingual(
   '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',
@@ -147,7 +147,7 @@ const publish = (): Promise<void> =>
         {{ t(FOLLOW_UP_HINTS[objection.about]!) }}
       </p>
       <RejectionWarning
-        v-if="fields.decision === 'rejected' && context.poll.value?.state === 'published'"
+        v-if="fields.decision === 'rejected' && pollWork?.state === 'published'"
         :community="community"
         :poll="poll"
       />

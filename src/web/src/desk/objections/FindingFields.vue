@@ -24,8 +24,8 @@ const { community, poll, objection } = defineProps<{
 const finding = defineModel<Finding | ''>('finding', { required: true });
 const voters = defineModel<readonly ListedVoter[]>('voters', { required: true });
 
-const context = usePlace();
-const state = computed(() => context.poll.value?.state ?? '');
+const { poll: pollWork } = usePlace();
+const state = computed(() => pollWork.value?.state ?? '');
 const choices = computed(() => {
   const findings: Finding[] = ['voters', 'none'];
   if (isCounted(state.value)) findings.unshift('miscount');

@@ -15,7 +15,7 @@ import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { tell } from '../told.ts';
 import { COLON, labelled } from '../words.ts';
-import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import type { Objection } from './answer.ts';
 import AnswerDialog from './AnswerDialog.vue';
 import ObjectionTable from './ObjectionTable.vue';
@@ -24,12 +24,10 @@ import { nameObjection, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const context = usePlace();
-const canAnswer = computed(() => isInGroup(context.community.value));
+const { taskList, isInGroup: canAnswer } = usePlace();
 
 /** The task from the Today screen provides the deadline and explains which step the open objections block. */
-const findTask = (kind: string) =>
-  tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === kind && entry.poll === poll);
+const findTask = (kind: string) => taskList.value?.tasks.find((entry) => entry.kind === kind && entry.poll === poll);
 const task = computed(() => findTask('objections'));
 const rulingTask = computed(() => findTask('propose_ruling'));
 const route = useRoute();

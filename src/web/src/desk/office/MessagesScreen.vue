@@ -15,13 +15,12 @@ import ListFrame from '../parts/ListFrame.vue';
 import ListTable from '../parts/ListTable.vue';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { FAILURES, MESSAGES, SENT, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
-const roles = rolesIn(usePlace().community.value);
-const maySendTest = roles.includes('chair') || roles.includes('operator');
+const maySendTest = usePlace().hasRole('chair', 'operator');
 const loadPage = (query: ListQuery) =>
   api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } });
 

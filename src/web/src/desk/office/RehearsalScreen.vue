@@ -14,8 +14,8 @@ import { TEXTS } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const path = { community };
-const context = usePlace();
-const isRehearsal = computed(() => context.community.value?.rehearsal_until !== undefined);
+const { community: communityWork } = usePlace();
+const isRehearsal = computed(() => communityWork.value?.rehearsal_until !== undefined);
 const runningRehearsal = computed(() =>
   work.value?.communities.find((communityWork) => communityWork.rehearsal_of === community),
 );

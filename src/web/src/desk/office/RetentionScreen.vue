@@ -16,15 +16,13 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
 const retentionQuery = useQuery(() => api.GET('/api/v1/communities/{community}/retention', { params: { path } }));
-const context = usePlace();
-const mayHold = computed(() =>
-  rolesIn(context.community.value).some((role) => role === 'chair' || role === 'supervisor'),
-);
+const { hasRole } = usePlace();
+const mayHold = computed(() => hasRole('chair', 'supervisor'));
 
 const TEXTS = {
   heading: bilingual('资料保存', 'Retention'),

@@ -14,14 +14,14 @@ const { community } = defineProps<{ community: string }>();
 const query = useQuery(() =>
   Promise.all([versioned.GET('/api/v1/communities/{community}', { params: { path: { community } } }), loadPlaces()]),
 );
-const context = usePlace();
+const { community: communityWork } = usePlace();
 </script>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.settings) }}</h1>
-  <p v-if="context.community.value?.group_until" class="panel">
+  <p v-if="communityWork?.group_until" class="panel">
     {{ t(TEXTS.until) }}
-    <strong>{{ t(dayNamed(context.community.value.group_until)) }}</strong>
+    <strong>{{ t(dayNamed(communityWork.group_until)) }}</strong>
   </p>
   <AskedPart v-slot="{ value: [own, places] }" :asked="query">
     <SettingsForm :community="community" :own="own" :places="places" />

@@ -15,13 +15,13 @@ import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
-import { isInGroup, tasksOf, usePlace, type Task } from '../work.ts';
+import { usePlace, type Task } from '../work.ts';
 import './petitions.css';
 import SignatureTable from './SignatureTable.vue';
 import { citePetition, POLL_TITLE, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
+const { taskList, isInGroup } = usePlace();
 const petitionsQuery = useQuery(() =>
   api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } }),
 );
@@ -32,13 +32,11 @@ const handedInCount = computed(
 
 /** Returns the id of the active poll that was started in response to a petition. */
 const findPoll = ({ id }: Petition): string | undefined =>
-  tasksOf(context.community.value)?.polls.find(({ petition }) => petition === id)?.id;
+  taskList.value?.polls.find(({ petition }) => petition === id)?.id;
 
 /** Finds the tasks that remind the committee to start a poll, which is due weeks before the petition's deadline. */
 const findTasks = ({ id }: Petition): Task[] =>
-  tasksOf(context.community.value)?.tasks.filter(
-    ({ kind, subject }) => kind === 'begin_for_petition' && subject === id,
-  ) ?? [];
+  taskList.value?.tasks.filter(({ kind, subject }) => kind === 'begin_for_petition' && subject === id) ?? [];
 
 function callAssembly(petition: Petition): void {
   startPollWithText(POLL_TITLE, citePetition(petition), petition);
@@ -71,7 +69,7 @@ function callAssembly(petition: Petition): void {
         >
           {{ t(may_read_names ? TEXTS.toQuestions : TEXTS.toPoll) }}
         </RouterLink>
-        <template v-else-if="!may_read_names && isInGroup(context.community.value)">
+        <template v-else-if="!may_read_names && isInGroup">
           <RouterLink
             v-if="petition.cancelled_poll"
             class="button"

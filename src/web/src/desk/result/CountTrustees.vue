@@ -1,16 +1,14 @@
 <script setup lang="ts">
 /** Shows which trustees still have to sign or decrypt, with reminders that the chair can send. */
-import { computed } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { api } from '../client.ts';
 import TrusteesPart from '../opening/TrusteesPart.vue';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 
 const { community, count } = defineProps<{ community: string; count: Schema<'CountShown'> }>();
 defineEmits<{ changed: [] }>();
-const context = usePlace();
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const { isChair } = usePlace();
 const trustees = useQuery(() =>
   api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {
     params: { path: { community, poll: count.poll } },

@@ -27,7 +27,7 @@ import StepButton from '../timeline/StepButton.vue';
 import RulingsFrame from '../rulings/RulingsFrame.vue';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import CountTrustees from './CountTrustees.vue';
 import { readExactResult, readResult } from './result.ts';
 import './result.css';
@@ -38,18 +38,17 @@ import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const context = usePlace();
+const { community: communityWork, roles } = usePlace();
 const resultQuery = useQuery(async () => {
   const progress = await readProgress(community, poll);
   const { state } = progress.timeline;
   const count =
     state === 'closed' ? await api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }) : undefined;
   const counted = isCounted(state) ? await readResult(poll) : undefined;
-  const wantsExact = counted?.result.edition === 'public' && maySeeExactFigures(context.community.value);
+  const wantsExact = counted?.result.edition === 'public' && maySeeExactFigures(communityWork.value);
   return { progress, count, counted, exact: wantsExact ? await readExactResult(community, poll) : undefined };
 });
 
-const roles = computed(() => rolesIn(context.community.value));
 const tiedItem = computed(() => resultQuery.value?.counted && tiedElection(resultQuery.value.counted.result));
 
 const resultLines = computed(() => {

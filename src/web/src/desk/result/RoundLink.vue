@@ -4,11 +4,11 @@ import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import { mayOpen } from '../screens.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { RUN_OFF } from './words.ts';
 
 defineProps<{ poll: Schema<'Poll'> }>();
-const { community } = usePlace();
+const { roles } = usePlace();
 </script>
 
 <template>
@@ -18,7 +18,7 @@ const { community } = usePlace();
   </p>
   <p v-else-if="poll.follows" class="panel">
     {{ t(RUN_OFF.isRunOff) }}
-    <RouterLink v-if="mayOpen('result', rolesIn(community))" :to="linkTo('result', poll.community, poll.follows)">
+    <RouterLink v-if="mayOpen('result', roles)" :to="linkTo('result', poll.community, poll.follows)">
       {{ t(RUN_OFF.toFirst) }}
     </RouterLink>
   </p>

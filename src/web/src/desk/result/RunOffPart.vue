@@ -10,7 +10,7 @@ import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import { RUN_OFF } from './words.ts';
 
 const { poll, result } = defineProps<{ poll: Schema<'Poll'>; result: Result }>();
@@ -19,8 +19,8 @@ const undecided = computed(() =>
     item.type === 'choice' && item.run_off.length > 0 && !result.annulled.includes(index) ? [item] : [],
   ),
 );
-const context = usePlace();
-const mayStart = computed(() => poll.state !== 'counted' && rolesIn(context.community.value).includes('chair'));
+const { isChair } = usePlace();
+const mayStart = computed(() => poll.state !== 'counted' && isChair.value);
 const isOpen = ref(false);
 
 const router = useRouter();

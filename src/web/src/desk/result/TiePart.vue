@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Resolves a tie by drawing lots or holding a revote, as the poll's rules require. */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -17,7 +17,7 @@ import { TEXTS as LOT } from '../nominations/list-words.ts';
 import LotDialog from '../nominations/LotDialog.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import { listPolls } from '../polls.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import { TIE } from './words.ts';
 
 const { community, poll, item, lot, published } = defineProps<{
@@ -60,8 +60,7 @@ const hasSeatTie = ties.some(({ seats }) => seats > 0);
 const hasAlternateTie = ties.some(({ seats }) => seats === 0);
 /** A draw decides every tie, except one for a seat that goes to a re-vote. */
 const listUndecided = (byLot: boolean): typeof ties => ties.filter(({ seats }) => !lot?.seed || (seats > 0 && !byLot));
-const context = usePlace();
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const { isChair } = usePlace();
 const openDialog = ref<'announce' | 'seed' | 'revote'>();
 
 function showLot(): void {

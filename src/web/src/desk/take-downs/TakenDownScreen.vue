@@ -13,15 +13,15 @@ import { t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
 import TakeDownButton from './TakeDownButton.vue';
 import UndoButton from './UndoButton.vue';
 import { nameTakeDown, TEXTS, type Subject, type TakeDownItem } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const context = usePlace();
-const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
+const { roles, isInGroup } = usePlace();
+const isSupervisor = computed(() => roles.value.includes('supervisor'));
 const loadPage = (cursor: string | undefined): Promise<Page<TakeDownItem>> =>
   api.GET('/api/v1/communities/{community}/take-downs', {
     params: { path: { community }, query: cursor ? { cursor } : {} },
@@ -80,7 +80,7 @@ function resetAndReload(): void {
       <template #none><p class="soft">{{ t(TEXTS.nothing) }}</p></template>
     </MoreRows>
   </section>
-  <FoldPart v-if="!isInGroup(context.community.value)" :title="t(TEXTS.byLink)" :open="!isSupervisor">
+  <FoldPart v-if="!isInGroup" :title="t(TEXTS.byLink)" :open="!isSupervisor">
     <TextField
       v-model="address"
       :label="t(TEXTS.address)"

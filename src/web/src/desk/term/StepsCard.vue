@@ -14,10 +14,10 @@ const INITIAL_TASK_COUNT = 3;
 
 const { term, isAllowed } = defineProps<TermView>();
 const emit = defineEmits<{ act: [Action] }>();
-const context = usePlace();
+const { community: communityWork } = usePlace();
 const route = useRoute();
 const router = useRouter();
-const lines = computed(() => listTasks(context.community.value, (task) => isTermTask(task, term)));
+const lines = computed(() => listTasks(communityWork.value, (task) => isTermTask(task, term)));
 const showsAll = ref(false);
 
 function findAction(task: Schema<'EstateTask'>): Action | undefined {

@@ -10,7 +10,7 @@ import { mayOpen } from '../screens.ts';
 import TaskButton from '../today/TaskButton.vue';
 import type { TaskLine } from '../today/tasks.ts';
 import TickButton from '../today/TickButton.vue';
-import { rolesIn, tasksOf, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { closeOf } from './dates.ts';
 import { findNextStep } from './next-step.ts';
 import NextFrame from './NextFrame.vue';
@@ -27,9 +27,7 @@ const { progress, line } = defineProps<{
 defineEmits<{ done: [] }>();
 defineSlots<{ /** Additional text. */ default?(): unknown; buttons?(): unknown; beside?(): unknown }>();
 
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
-const communityTasks = computed(() => tasksOf(context.community.value));
+const { taskList: communityTasks, roles } = usePlace();
 const next = computed(() =>
   findNextStep(
     progress,

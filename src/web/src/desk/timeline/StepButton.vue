@@ -9,7 +9,7 @@ import { describeModels } from '../items/models.ts';
 import { openDueNotices } from '../notices/open-due.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { tasksOf, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { canCountLapsed } from './lapse.ts';
 import type { Progress } from './progress.ts';
 import { proposeVotingFromToday, STEP_ICONS, STEP_NOTICES } from './steps.ts';
@@ -25,8 +25,8 @@ const { progress, opensAtOnce } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 const next = computed(() => progress.timeline.next);
-const context = usePlace();
-const hasEnded = computed(() => canCountLapsed(tasksOf(context.community.value)?.tasks ?? [], progress.poll.id));
+const { community: communityWork, taskList } = usePlace();
+const hasEnded = computed(() => canCountLapsed(taskList.value?.tasks ?? [], progress.poll.id));
 const words = computed(() => next.value && findStepWords(next.value, hasEnded.value));
 const name = computed(() => words.value?.name ?? TEXTS.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
@@ -38,8 +38,7 @@ const router = useRouter();
  * instead of saying that all checks passed.
  */
 const reminder = computed(() => {
-  const isUnchecked =
-    progress.poll.convener === 'preparatory_group' && context.community.value?.group_until === undefined;
+  const isUnchecked = progress.poll.convener === 'preparatory_group' && communityWork.value?.group_until === undefined;
   const models = describeModels(progress.poll.items);
   if (!isUnchecked) return models;
 

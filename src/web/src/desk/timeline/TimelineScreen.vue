@@ -27,7 +27,7 @@ import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { hasLapsedIn, isDue, loadTasks, loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
+import { hasLapsedIn, isDue, loadTasks, loadWork, usePlace } from '../work.ts';
 import { isCancellable } from './cancel.ts';
 import ClockPart from './ClockPart.vue';
 import { closeOf, listDates, withShortDays } from './dates.ts';
@@ -47,16 +47,14 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const progressQuery = useQuery(
   async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0],
 );
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const { community: communityWork, poll: pollWork, taskList, roles, isChair } = usePlace();
 const state = computed(() => progressQuery.value?.timeline.state ?? '');
 
-const tasks = computed(() => listTasks(context.community.value, (task) => task.poll === poll));
+const tasks = computed(() => listTasks(communityWork.value, (task) => task.poll === poll));
 const pollTasks = computed(() => tasks.value.map(({ task }) => task));
 const topTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const otherTasks = computed(() => tasks.value.filter((line) => line !== topTask.value));
-const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
+const hasLapsed = computed(() => hasLapsedIn(communityWork.value, poll));
 const awaitsNotice = computed(() => topTask.value?.task.kind === 'post_cancellation');
 
 /** The next step's blockers, except those already covered by a task on this screen. */
@@ -93,9 +91,7 @@ const earlyStep = computed(() => {
 
 const milestones = computed(() => {
   const progress = progressQuery.value;
-  return progress
-    ? listDates(progress.poll, progress.timeline, pollTasks.value, context.community.value?.group_until)
-    : [];
+  return progress ? listDates(progress.poll, progress.timeline, pollTasks.value, communityWork.value?.group_until) : [];
 });
 
 /** Warns if the planned dates would miss the deadline of the petition that requested this poll. */
@@ -103,9 +99,7 @@ const petitionWarning = computed(() =>
   progressQuery.value?.timeline.warnings.find(({ code }) => code === 'petition_limit'),
 );
 
-const answersPetition = computed(
-  () => tasksOf(context.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined,
-);
+const answersPetition = computed(() => taskList.value?.polls.find(({ id }) => id === poll)?.petition !== undefined);
 
 const REVERTIBLE_STATES = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
@@ -138,7 +132,7 @@ function findRemedyLink(code: string): string | undefined {
 /** The time of the next scheduled event: nominations closing, or voting opening or closing. */
 const nextEventAt = computed(() => {
   const details = progressQuery.value?.poll;
-  if (state.value === 'nominating') return context.poll.value?.until;
+  if (state.value === 'nominating') return pollWork.value?.until;
   if (state.value === 'announced') return details?.meeting?.opens;
   return details && state.value === 'open' ? closeOf(details) : undefined;
 });
@@ -191,7 +185,7 @@ async function finishDialog(): Promise<void> {
         :poll="poll"
         :label="NEWS_TEXTS.postReasons"
       />
-      <GroupPostButton :post="writePollPost(progress, { tasks: tasksOf(context.community.value)?.tasks })" />
+      <GroupPostButton :post="writePollPost(progress, { tasks: taskList?.tasks })" />
     </PageActions>
     <div class="card road-card"><TimelineStrip :progress="progress" /></div>
     <RoundLink :poll="progress.poll" />

@@ -9,7 +9,7 @@ import { serviceNow } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { omitYear } from '../calendar.ts';
 import { DAY } from '../local-time.ts';
-import { tasksOf, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { dayFrom, findFilingDay, findPeriodStart, nameDay } from './dates.ts';
 import { isCounted, type Progress } from './progress.ts';
 import './timeline.css';
@@ -20,7 +20,7 @@ const { progress, brief = false } = defineProps<{
   /** Hides the minor stages, unless the poll is currently in one. */
   brief?: boolean;
 }>();
-const context = usePlace();
+const { taskList } = usePlace();
 const MINOR_STAGES = ['draft', 'closed', 'final'];
 /** Old dates include the year so that they are not mistaken for this year's. */
 const isOld = (at: string | undefined): boolean => at !== undefined && serviceNow() - Date.parse(at) > 300 * DAY;
@@ -46,9 +46,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Bilingual |
 
   const stage = progress.timeline.plan.find((planned) => planned.state === (state === 'closed' ? 'open' : state));
   // After the count, the filing deadline comes from the filing task, if it exists yet.
-  const filingDay = isCounted(progress.timeline.state)
-    ? findFilingDay(id, tasksOf(context.community.value)?.tasks ?? [])
-    : stage?.until;
+  const filingDay = isCounted(progress.timeline.state) ? findFilingDay(id, taskList.value?.tasks ?? []) : stage?.until;
   const plannedDay = state === 'closed' ? stage?.until : (stage?.reviews_from ?? stage?.from);
   const date = state === 'filed' ? filingDay : plannedDay;
   if (date === undefined) return undefined;

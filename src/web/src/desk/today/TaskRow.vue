@@ -21,11 +21,11 @@ const { line, isLarge, isBrief, poll } = defineProps<{
 }>();
 defineSlots<{ /** Replaces the default button. */ default?(): unknown }>();
 const task = computed(() => line.task);
-const context = usePlace();
+const { community } = usePlace();
 /** The title of the task's subject, without the current community's name, which most titles start with. */
 const subjectTitle = computed(() => {
   const { about: title, poll: taskPoll } = task.value;
-  const communityWork = context.community.value;
+  const communityWork = community.value;
   if (poll !== undefined && taskPoll === poll) return undefined;
   return (
     (communityWork?.community === line.community &&
