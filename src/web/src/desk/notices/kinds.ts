@@ -1,6 +1,7 @@
 /** The kinds of notice in chronological order, with the poll state in which each is due. */
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { BEFORE_VOTING } from '../frame/tab-rules.ts';
 
 /** The states of a poll, in their order. */
 const STATES = [...BEFORE_VOTING, 'open', 'closed', 'counted', 'published', 'final', 'filed'];

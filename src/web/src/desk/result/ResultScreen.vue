@@ -12,7 +12,7 @@ import { listCaveats, listCurrentItems } from '../../public/result/current.ts';
 import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
 import { tagOf } from '../../public/result/verdict.ts';
-import { api, download } from '../client.ts';
+import { api } from '../client.ts';
 import { maySeeExactFigures, saveFullRecord } from '../exact-figures.ts';
 import { saveDownload } from '../file.ts';
 import { linkTo } from '../link.ts';
