@@ -14,6 +14,7 @@ const { problem } = defineProps<{
   problem: Refused | undefined;
   codeError: string | undefined;
 }>();
+/** The fields are mutated in place. */
 const credentials = defineModel<{ password: string; code: string }>({ required: true });
 
 const isPasswordWrong = computed<boolean>(() => problem?.code === 'sign_in_failed');

@@ -33,17 +33,11 @@ function describeState({ number, content, corrected_by: correction }: BoardEntry
   return content ? TEXTS.entryIsPublic(number) : TEXTS.entryIsDown(number);
 }
 
-function writePost({
-  content,
-  kind,
-  posted_at: postedAt,
-  corrects,
-  corrected_by: correction,
-}: BoardEntry): Post | undefined {
-  if (!content || correction) return undefined;
+function writePost(entry: BoardEntry): Post | undefined {
+  if (!entry.content || entry.corrected_by) return undefined;
   return {
-    title: (corrects ? DRAFTS.correctionPrefix : '') + content.title,
-    lines: [`${KINDS[kind].zh} · ${day(postedAt).zh}`],
+    title: (entry.corrects ? DRAFTS.correctionPrefix : '') + entry.content.title,
+    lines: [`${KINDS[entry.kind].zh} · ${day(entry.posted_at).zh}`],
     path: `/e/${community}#/board/${id}`,
   };
 }

@@ -19,6 +19,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import { saveDownload } from '../file.ts';
+import { readPoll } from '../polls.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
 import { citeLaw } from '../law.ts';
@@ -52,7 +53,7 @@ const { community: communityWork, taskList, isInGroup: mayEdit } = usePlace();
 
 const filingQuery = useQuery(async () => {
   const [details, filing] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
+    readPoll(path),
     api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } }),
     loadWork(),
   ]);

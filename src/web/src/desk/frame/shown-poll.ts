@@ -3,7 +3,7 @@ import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { useRoute } from 'vue-router';
 import type { Phase } from '../../api/enums.ts';
 import type { Schema } from '../../base/query.ts';
-import { api } from '../client.ts';
+import { readPoll } from '../polls.ts';
 import { usePlace, work } from '../work.ts';
 
 export interface ShownPoll {
@@ -29,11 +29,7 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
       if (!poll || !community?.roles.length) return;
 
       // Ignore errors. The menu works without the details, and the screen reports its own errors.
-      const response = await api
-        .GET('/api/v1/communities/{community}/polls/{poll}', {
-          params: { path: { community: community.community, poll } },
-        })
-        .catch(() => undefined);
+      const response = await readPoll({ community: community.community, poll }).catch(() => undefined);
       if (response?.id === id.value) details.value = response;
     },
     { immediate: true },

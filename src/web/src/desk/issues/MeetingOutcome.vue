@@ -6,7 +6,7 @@
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, chineseOnly, t } from '../../i18n/index.ts';
-import type { Meeting } from '../meetings/meeting.ts';
+import type { Resolution } from '../meetings/meeting.ts';
 import { readMeeting } from '../meetings/requests.ts';
 import { describeVerdict, TEXTS } from '../meetings/words.ts';
 
@@ -14,7 +14,7 @@ const { community, id } = defineProps<{ community: string; id: string }>();
 const emit = defineEmits<{ quote: [string] }>();
 const QUOTE_LABEL = bilingual('写进答复', 'Quote in the reply');
 /** The quotation is always in Chinese, like all replies. */
-const quote = (title: string, { text, verdict, owners_matter: isOwnersMatter }: Meeting['resolutions'][number]): void =>
+const quote = (title: string, { text, verdict, owners_matter: isOwnersMatter }: Resolution): void =>
   emit('quote', chineseOnly(`${title}表决（${describeVerdict(verdict, isOwnersMatter).name.zh}）：${text}`));
 const meetingQuery = useQuery(() => readMeeting(community, id));
 </script>

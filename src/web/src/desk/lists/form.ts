@@ -142,36 +142,25 @@ export function fromPoll(poll: PollText, matter: Question | undefined): ListFiel
 const CONTACT_PREFIX = chineseOnly('有疑问请联系：');
 const YUAN = chineseOnly('元');
 
-export function toListFields({
-  purpose,
-  title,
-  text,
-  extent,
-  annexes,
-  questions,
-  subject,
-  convener,
-  days,
-}: NamedList): ListFields {
-  const input = questions.map((question) => ({ ...question, options: question.options.join('\n') }));
-  const lines = text.split('\n');
+export function toListFields(list: NamedList): ListFields {
+  const lines = list.text.split('\n');
   const contact =
-    purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT_PREFIX)
+    list.purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT_PREFIX)
       ? (lines.pop() ?? '').slice(CONTACT_PREFIX.length)
       : '';
 
   return {
     ...emptyList(),
-    purpose,
-    title,
+    purpose: list.purpose,
+    title: list.title,
     text: lines.join('\n'),
     contact,
-    extent,
-    annexes,
-    questions: input,
-    ...(subject && { subject }),
-    convener,
-    days,
+    extent: list.extent,
+    annexes: list.annexes,
+    questions: list.questions.map((question) => ({ ...question, options: question.options.join('\n') })),
+    subject: list.subject ?? '',
+    convener: list.convener,
+    days: list.days,
   };
 }
 
@@ -200,26 +189,15 @@ export function fillPlaceholders(text: string, values: ListFields['values']): st
 const toOptions = (lines: string): string[] =>
   lines.split(lines.trim().includes('\n') ? '\n' : /[,/;\u3001\uff0c\uff1b]/).flatMap((line) => line.trim() || []);
 
-export function toRequestBody({
-  purpose,
-  title,
-  text,
-  values,
-  contact,
-  extent,
-  annexes,
-  questions,
-  subject,
-  convener,
-  days,
-}: ListFields) {
+export function toRequestBody(fields: ListFields) {
+  const { purpose, text, values, contact, questions, subject, convener } = fields;
   return {
     purpose: purpose || 'opinion',
-    title: title.trim(),
+    title: fields.title.trim(),
     text: `${fillPlaceholders(text, values).trim()}\n${contact.trim() && CONTACT_PREFIX + contact.trim()}`.trim(),
-    extent: [...extent],
-    annexes: trimAnnexes(annexes),
-    days,
+    extent: [...fields.extent],
+    annexes: trimAnnexes(fields.annexes),
+    days: fields.days,
     ...(convener && { convener }),
     ...(purpose === 'opinion' && {
       questions: questions.map((question) => ({

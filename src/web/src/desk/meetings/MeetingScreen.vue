@@ -38,7 +38,8 @@ const { community: communityWork, isInGroup: canEdit } = usePlace();
 const meetingQuery = useQuery(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
-const printPath = (entry: string | undefined): string => `/api/v1/communities/${community}/board/${entry}/print`;
+const apiPath = `/api/v1/communities/${community}`;
+const printPath = (entry: string | undefined): string => `${apiPath}/board/${entry}/print`;
 const planLink = linkTo(`meetings/${id}/plan`, community);
 const minutesLink = linkTo(`meetings/${id}/minutes`, community);
 
@@ -136,11 +137,7 @@ const showsQuorum = computed(() => {
       <NextFrame v-else :heading="t(TEXTS.signMinutes)" :when="deadlineText">
         <p>{{ t(TEXTS.signHint) }}</p>
         <template #buttons>
-          <PrintButton
-            :path="`/api/v1/communities/${community}/meetings/${id}/minutes`"
-            :name="t(TEXTS.printMinutes)"
-            main
-          />
+          <PrintButton :path="`${apiPath}/meetings/${id}/minutes`" :name="t(TEXTS.printMinutes)" main />
           <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
         </template>
       </NextFrame>

@@ -10,7 +10,7 @@ import { linkTo } from '../link.ts';
 import PrintButton from '../parts/PrintButton.vue';
 import { tell } from '../told.ts';
 import { COLON, labelled } from '../words.ts';
-import { hasPassed, type Meeting } from './meeting.ts';
+import { hasPassed, type Meeting, type Resolution } from './meeting.ts';
 import { uploadScans } from './requests.ts';
 import ScanButton from './ScanButton.vue';
 import { ANSWERS, describeVerdict, describeVoteCount, SEMICOLON, TEXTS } from './words.ts';
@@ -33,7 +33,7 @@ const listNames = (predicate: (member: Meeting['members'][number]) => boolean): 
     .join(' · ') || t(TEXTS.nobody);
 
 /** Older minutes have only the votes in favour. */
-function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string {
+function listVotes({ agreed, opposed }: Resolution): string {
   const lines = [{ label: ANSWERS.agreed, names: listNames(({ id }) => agreed.includes(id)) }];
   if (opposed) {
     lines.push({ label: ANSWERS.opposed, names: listNames(({ id }) => opposed.includes(id)) });

@@ -13,7 +13,14 @@ import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
-import { adjustToAttendance, computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from './meeting.ts';
+import {
+  adjustToAttendance,
+  computeVerdict,
+  suggestsOwnersMatter,
+  type Answer,
+  type Meeting,
+  type Resolution,
+} from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
@@ -45,12 +52,7 @@ const toIds = (members: Meeting['members']): string[] => members.map(({ id }) =>
 const ANSWER_ORDER: readonly Answer[] = ['agreed', 'opposed', 'abstained'];
 const assignAnswerToMembers = (ids: readonly string[], answer: Answer): Vote['answers'] =>
   Object.fromEntries(ids.map((id) => [id, answer]));
-const toVote = ({
-  text,
-  agreed,
-  opposed = [],
-  owners_matter: isOwnersMatter,
-}: Meeting['resolutions'][number]): Vote => ({
+const toVote = ({ text, agreed, opposed = [], owners_matter: isOwnersMatter }: Resolution): Vote => ({
   item: text,
   text,
   answers: { ...assignAnswerToMembers(agreed, 'agreed'), ...assignAnswerToMembers(opposed, 'opposed') },

@@ -3,7 +3,8 @@ import type { Schema } from '../../base/query.ts';
 import { DAY } from '../local-time.ts';
 
 export type Meeting = Schema<'CommitteeMeeting'>;
-export type Verdict = Schema<'MeetingResolution'>['verdict'];
+export type Resolution = Schema<'MeetingResolution'>;
+export type Verdict = Resolution['verdict'];
 
 export type Answer = 'agreed' | 'opposed' | 'abstained';
 

@@ -7,9 +7,9 @@ import { useRouter } from 'vue-router';
 import { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { chineseOnly, t, type Bilingual } from '../../i18n/index.ts';
-import { api } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
+import { readPoll } from '../polls.ts';
 import { usePlace } from '../work.ts';
 import type { News } from './texts.ts';
 import { TEXTS } from './words.ts';
@@ -30,8 +30,7 @@ const { sending, problem, send } = useForm();
 async function addPoll(community: string, news: News): Promise<object> {
   if (!poll) return news;
 
-  const params = { path: { community, poll } };
-  const { title, convener } = await api.GET('/api/v1/communities/{community}/polls/{poll}', { params });
+  const { title, convener } = await readPoll({ community, poll });
   return { ...news, text: chineseOnly(`现将《${title}》的有关情况公告如下：\n${news.text}`), signer: convener };
 }
 

@@ -11,12 +11,14 @@ import { findGroup, type QueueGroup } from './queue.ts';
 import QueueRow from './QueueRow.vue';
 import { formatNominationStatus, ORIGINS, QUEUE_GROUPS, TEXTS } from './words.ts';
 
-const { election, isReviewer } = defineProps<{
+const { place, election, isReviewer, selected } = defineProps<{
   place: Place;
   election: Election;
   isReviewer: boolean;
   selected: string | undefined;
 }>();
+
+const rowProps = computed(() => ({ place, selected }));
 
 const OPEN_GROUPS = ['mine', 'colleagues', 'undecided', 'consent', 'forms', 'accepted'] as const;
 const ICONS: Readonly<Record<QueueGroup, IconNode>> = {
@@ -46,22 +48,15 @@ function nameOf({ name, number }: Nomination): string {
   <nav class="card review-queue nomination-queue" :aria-label="t(TEXTS.all)">
     <section v-for="group in groups" :key="group">
       <h2>{{ t(QUEUE_GROUPS[group]) }} {{ countGroup(group) }}</h2>
-      <FormRows
-        v-if="group === 'forms'"
-        :place="place"
-        state="open"
-        :first-page="election.uncheckedForms"
-        :selected="selected"
-      />
+      <FormRows v-if="group === 'forms'" v-bind="rowProps" state="open" :first-page="election.uncheckedForms" />
       <ul v-else :class="{ accepted: group === 'accepted' }">
         <QueueRow
           v-for="nomination in listGroup(group)"
           :id="nomination.id"
           :key="nomination.id"
-          :place="place"
+          v-bind="rowProps"
           :name="nameOf(nomination)"
           :icon="ICONS[group]"
-          :selected="selected"
         >
           <small>{{ t(ORIGINS[nomination.origin]) }}</small>
         </QueueRow>
@@ -78,20 +73,18 @@ function nameOf({ name, number }: Nomination): string {
           v-for="nomination in listGroup('closed')"
           :id="nomination.id"
           :key="nomination.id"
-          :place="place"
+          v-bind="rowProps"
           :name="nameOf(nomination)"
           :icon="ICONS.closed"
-          :selected="selected"
         >
           <small>{{ t(formatNominationStatus(nomination)) }}</small>
         </QueueRow>
       </ul>
       <FormRows
         v-if="election.dismissedForms.count"
-        :place="place"
+        v-bind="rowProps"
         state="dismissed"
         :first-page="election.dismissedForms"
-        :selected="selected"
       />
     </details>
 

@@ -5,6 +5,7 @@ import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
 import VotersField from '../parts/VotersField.vue';
+import { readPoll } from '../polls.ts';
 import { TEXTS } from './form-words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string; wrong: string | undefined }>();
@@ -14,7 +15,7 @@ let version: string | undefined;
 /** Finds the version of the roll that was published for this poll, including later corrections. */
 async function findPublishedVersion(): Promise<string | undefined> {
   const [{ roll }, { items }] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }),
+    readPoll({ community, poll }),
     api.GET('/api/v1/communities/{community}/roll/versions', {
       params: { path: { community }, query: { limit: 200 } },
     }),

@@ -5,8 +5,8 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
-import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { readPoll } from '../polls.ts';
 import { readTimeline } from '../timeline/progress.ts';
 import { told } from '../told.ts';
 import { usePlace } from '../work.ts';
@@ -34,8 +34,7 @@ const router = useRouter();
 async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Promise<readonly NoticeSummary[]> {
   if (kind !== 'candidates' && kind !== 'result') return notices;
 
-  const pollDetails = await api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } });
-  const digests = await loadCurrentDigests(pollDetails);
+  const digests = await loadCurrentDigests(await readPoll(path));
   return (await readNotices(path, notices)).filter((notice) => !isReplaced(notice, digests));
 }
 

@@ -10,17 +10,11 @@ export interface CommunityFields {
   formed: string;
 }
 
-export const fieldsOf = ({
-  name,
-  address,
-  rules,
-  unsupported_place: unsupportedPlace,
-  group_formed_on: formed = '',
-}: Schema<'Community'>): CommunityFields => ({
-  name,
-  address,
-  place: { rules, unsupportedPlace: unsupportedPlace ?? null },
-  formed,
+export const fieldsOf = (community: Schema<'Community'>): CommunityFields => ({
+  name: community.name,
+  address: community.address,
+  place: { rules: community.rules, unsupportedPlace: community.unsupported_place ?? null },
+  formed: community.group_formed_on ?? '',
 });
 
 export const bodyOf = ({ name, address, place, formed }: CommunityFields): Schema<'CommunityInput'> => ({

@@ -16,7 +16,7 @@ import { describeTieLot } from '../news/texts.ts';
 import { TEXTS as LOT } from '../nominations/list-words.ts';
 import LotDialog from '../nominations/LotDialog.vue';
 import FormDialog from '../parts/FormDialog.vue';
-import { listPolls } from '../polls.ts';
+import { listPolls, readPoll } from '../polls.ts';
 import { loadWork, usePlace } from '../work.ts';
 import { TIE } from './words.ts';
 
@@ -41,11 +41,7 @@ const tieBreak = useQuery(async () => {
   const laterPolls = polls
     .slice(polls.findIndex(({ id }) => id === poll) + 1)
     .filter(({ state }) => state !== 'cancelled');
-  const laterDetails = await Promise.all(
-    laterPolls.map(({ id }) =>
-      api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } }),
-    ),
-  );
+  const laterDetails = await Promise.all(laterPolls.map(({ id }) => readPoll({ community, poll: id })));
 
   // A recount that changes who is tied outdates a re-vote, and the service then asks for a new one.
   const isUnsettled = tasks.some((task) => task.kind === 'settle_tie' && task.poll === poll);

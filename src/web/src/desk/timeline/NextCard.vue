@@ -85,7 +85,6 @@ const buttonClass = (index: number): string =>
       <StepButton
         v-if="next.step === 'aside' && offersEarlyStep"
         :progress="progress"
-        :main="false"
         :label="next.stepName"
         @done="$emit('done')"
       />

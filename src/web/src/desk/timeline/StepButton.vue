@@ -18,7 +18,7 @@ import { findStepWords, TEXTS } from './words.ts';
 
 const { progress, opensAtOnce } = defineProps<{
   progress: Progress;
-  main: boolean;
+  main?: boolean;
   opensAtOnce?: boolean;
   /** Overrides the step's name as the button label. */
   label?: Bilingual | undefined;

@@ -241,13 +241,13 @@ async function finishDialog(): Promise<void> {
               </RouterLink>
             </li>
           </ul>
-          <StepButton v-if="earlyStep" :progress="progress" :main="false" :label="earlyStep.stepName" @done="refresh" />
+          <StepButton v-if="earlyStep" :progress="progress" :label="earlyStep.stepName" @done="refresh" />
         </section>
         <section v-if="otherTasks.length > 0" class="card">
           <header><h2>{{ t(TEXTS.beside) }}</h2></header>
           <TaskLines :tasks="otherTasks" :poll="poll">
             <template #button="{ line }">
-              <StepButton v-if="line.task.mine && line.task.step" :progress="progress" :main="false" @done="refresh" />
+              <StepButton v-if="line.task.mine && line.task.step" :progress="progress" @done="refresh" />
               <button
                 v-else-if="line.task.mine && line.task.kind === 'elect_again'"
                 type="button"

@@ -7,7 +7,7 @@ import './today.css';
 defineProps<{
   tasks: readonly TaskLine[];
   /** Highlights the first row as the page's main action. */
-  isFirstLarge?: boolean | undefined;
+  isFirstLarge?: boolean;
   /** Limits each explanation to one line, and folds the rest away. */
   isBrief?: boolean;
   /** The poll that the screen is about. Its title is omitted from the rows. */
@@ -24,8 +24,8 @@ defineSlots<{
       v-for="(line, index) in tasks"
       :key="line.task.key"
       :line="line"
-      :is-large="isFirstLarge === true && index === 0"
-      :is-brief="isBrief === true"
+      :is-large="isFirstLarge && index === 0"
+      :is-brief="isBrief"
       :poll="poll"
     >
       <slot name="button" :line="line" />
