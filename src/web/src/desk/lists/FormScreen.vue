@@ -67,7 +67,7 @@ const convener = computed({
 const subjects = Object.keys(SUBJECTS).filter((subject) => !requiresCommunityVote(subject));
 const subjectName = computed(() => SUBJECTS[fields.subject]?.name);
 const isVote = computed(() => fields.purpose === 'signed_vote');
-const isDraft = computed(() => fields.purpose === 'comments');
+const asksForComments = computed(() => fields.purpose === 'comments');
 const examples = computed(() =>
   (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) =>
     fields.questions.every((question) => question.text !== text),
@@ -112,12 +112,12 @@ async function leaveForm(): Promise<void> {
         <TextField v-model="fields.title" :label="t(TEXTS.title)" :most="100" :wrong="wrong['title']" />
         <TextField
           v-model="fields.text"
-          :label="t(isDraft ? TEXTS.draftText : TEXTS.text)"
-          :hint="isDraft ? t(TEXTS.draftHint) : ''"
-          :lines="isDraft ? 14 : isVote ? 6 : 3"
+          :label="t(asksForComments ? TEXTS.draftText : TEXTS.text)"
+          :hint="asksForComments ? t(TEXTS.draftHint) : ''"
+          :lines="asksForComments ? 14 : isVote ? 6 : 3"
           :most="30000"
           :wrong="wrong['text']"
-          :optional="!isVote && !isDraft"
+          :optional="!isVote && !asksForComments"
         />
         <div v-if="placeholders.length > 0" class="panel">
           <p>{{ t(TEXTS.placeholdersHint) }}</p>
@@ -131,7 +131,7 @@ async function leaveForm(): Promise<void> {
           />
         </div>
         <TextField
-          v-if="!isDraft"
+          v-if="!asksForComments"
           v-model="fields.contact"
           :label="t(TEXTS.contact)"
           :hint="t(TEXTS.contactHint)"

@@ -49,6 +49,7 @@ const view = computed((): TermView | undefined => {
 const action = shallowRef<Action>();
 /** The id of the notice that the last dialog posted. */
 const postedNotice = shallowRef<string>();
+const printUrl = (notice: string): string => `/api/v1/communities/${community}/board/${notice}/print`;
 const listNotices = (): (string | undefined)[] => [
   currentTerm.value?.notice,
   ...(currentTerm.value?.events ?? []).map(({ notice }) => notice),
@@ -128,11 +129,7 @@ async function showPostedNotice(): Promise<void> {
   <AskedPart v-if="!isOnlyOperator" v-slot="{ value }" :asked="termsQuery">
     <div v-if="postedNotice" class="panel good" role="status">
       <p>✓ {{ t(TEXTS.printNotices) }}</p>
-      <PrintButton
-        :path="`/api/v1/communities/${community}/board/${postedNotice}/print`"
-        :name="t(TEXTS.printNotice)"
-        main
-      />
+      <PrintButton :path="printUrl(postedNotice)" :name="t(TEXTS.printNotice)" main />
     </div>
     <template v-if="view">
       <p v-if="view.term.election_warning" class="panel warn">
