@@ -21,7 +21,6 @@ const remove = (key: Form['key']): Promise<unknown> =>
     :button="t(TEXTS.confirm)"
     custom-problem
     :submit="remove"
-    @done="$emit('close')"
   >
     <p>{{ t(TEXTS.removeEffect) }}</p>
     <CredentialFields :model-value="credentials" factor="app" :problem="problem" :code-error="wrong['code']" />
