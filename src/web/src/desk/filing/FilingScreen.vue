@@ -16,11 +16,12 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download } from '../client.ts';
+import { api } from '../client.ts';
 import { SCANS } from '../documents.ts';
+import { saveDownload } from '../file.ts';
+import { readPoll } from '../polls.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
-import { saveBytes } from '../file.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -31,7 +32,7 @@ import { findFilingDay } from '../timeline/dates.ts';
 import { isCounted } from '../timeline/progress.ts';
 import { WARNING_PLACES } from '../timeline/warnings.ts';
 import { tell } from '../told.ts';
-import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import FilesButton from './FilesButton.vue';
 import './filing.css';
 import FinishPart from './FinishPart.vue';
@@ -48,19 +49,19 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 /** The screen where each missing requirement can be resolved. */
 const REMEDIES: Readonly<Record<string, string>> = { result_not_posted: 'notices', objections: 'objections' };
-const context = usePlace();
+const { community: communityWork, taskList, isInGroup: mayEdit } = usePlace();
 
 const filingQuery = useQuery(async () => {
   const [details, filing] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
+    readPoll(path),
     api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } }),
     loadWork(),
   ]);
 
-  const tasks = tasksOf(context.community.value)?.tasks ?? [];
+  const tasks = taskList.value?.tasks ?? [];
   const due = findFilingDay(poll, tasks);
   const seesAreas =
-    maySeeExactFigures(context.community.value) ||
+    maySeeExactFigures(communityWork.value) ||
     (isCounted(details.state) && (await readResult(poll)).result.edition === 'full');
   const papers = listPapers(filing, details.items.some(hasShares), seesAreas);
 
@@ -79,14 +80,11 @@ const filingQuery = useQuery(async () => {
     warnings: filing.warnings.filter(({ key }) => key !== 'officers_missing'),
   };
 });
-const mayEdit = computed(() => isInGroup(context.community.value));
 const refresh = (): Promise<void> => filingQuery.again();
 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> =>
-  send(async () =>
-    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), t(TEXTS.fileName)),
-  );
+  send(() => saveDownload(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`, t(TEXTS.fileName)));
 
 const missingPapers = computed(
   () =>
@@ -135,6 +133,7 @@ async function beginPrinting(): Promise<void> {
 
 async function onMinutesSaved(): Promise<void> {
   const shouldPrint = minutesPurpose.value === 'to_print';
+  minutesPurpose.value = undefined;
   await filingQuery.again();
   if (shouldPrint) await printAll();
 }
@@ -285,7 +284,7 @@ async function onMinutesSaved(): Promise<void> {
       :minutes="filing.minutes"
       :version="filing.minutes_version"
       @close="minutesPurpose = undefined"
-      @changed="onMinutesSaved"
+      @done="onMinutesSaved"
     />
   </AskedPart>
   <SheetView v-if="printout" :html="printout.html" :name="printout.name" prints-at-once @close="printout = undefined" />

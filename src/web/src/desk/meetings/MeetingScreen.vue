@@ -15,7 +15,7 @@ import NextFrame from '../timeline/NextFrame.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import { hasPassed, type Meeting } from './meeting.ts';
 import { readMeeting } from './requests.ts';
 import MinutesCard from './MinutesCard.vue';
@@ -34,22 +34,16 @@ import {
 } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const context = usePlace();
-const canEdit = computed(() => isInGroup(context.community.value));
+const { community: communityWork, isInGroup: canEdit } = usePlace();
 const meetingQuery = useQuery(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
-const communityApiPath = `/api/v1/communities/${community}`;
+const apiPath = `/api/v1/communities/${community}`;
+const printPath = (entry: string | undefined): string => `${apiPath}/board/${entry}/print`;
 const planLink = linkTo(`meetings/${id}/plan`, community);
 const minutesLink = linkTo(`meetings/${id}/minutes`, community);
 
-function findNextStep({
-  state,
-  day,
-  today,
-  scans,
-  resolutions,
-}: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
+function findNextStep({ state, day, today, scans, resolutions }: Meeting) {
   if (state === 'draft') return day < today ? 'record' : 'agenda';
   if (state === 'called') return day <= today ? 'record' : 'wait';
   if (state !== 'held') return undefined;
@@ -64,7 +58,7 @@ const deadlineText = computed(() => {
 
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
   const [overdueRow] = listTasks(
-    context.community.value,
+    communityWork.value,
     ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
   );
   const due = findDueDate(duty);
@@ -87,7 +81,7 @@ const residentsReminder = computed(() => {
   return due && nextStep.value === 'agenda' ? formatAgendaReminder(byDay(due)) : undefined;
 });
 const sideTasks = computed(() =>
-  listTasks(context.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
+  listTasks(communityWork.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
 );
 
 /** Vacancies affect the quorum and majority, so the committee should see those figures before it meets. */
@@ -125,11 +119,7 @@ const showsQuorum = computed(() => {
       <NextFrame v-else-if="nextStep === 'wait'" :heading="t(TEXTS.waitForDay)" is-wait>
         <p>{{ t(TEXTS.waitForDayHint) }}</p>
         <template #buttons>
-          <PrintButton
-            :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
-            :name="t(TEXTS.printAgenda)"
-            main
-          />
+          <PrintButton :path="printPath(meeting.agenda_entry)" :name="t(TEXTS.printAgenda)" main />
         </template>
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'record'" :heading="t(TEXTS.recordMinutes)" :when="deadlineText">
@@ -147,14 +137,14 @@ const showsQuorum = computed(() => {
       <NextFrame v-else :heading="t(TEXTS.signMinutes)" :when="deadlineText">
         <p>{{ t(TEXTS.signHint) }}</p>
         <template #buttons>
-          <PrintButton :path="`${communityApiPath}/meetings/${id}/minutes`" :name="t(TEXTS.printMinutes)" main />
+          <PrintButton :path="`${apiPath}/meetings/${id}/minutes`" :name="t(TEXTS.printMinutes)" main />
           <ScanButton :path="{ community, meeting: id }" :refresh="refresh" />
         </template>
       </NextFrame>
     </div>
     <section v-if="sideTasks.length > 0" class="card"><TaskLines :tasks="sideTasks" /></section>
     <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="t(TEXTS.cancelled)" is-warning>
-      <PrintButton :path="`${communityApiPath}/board/${meeting.notice_entry}/print`" :name="t(TEXTS.printNotice)" />
+      <PrintButton :path="printPath(meeting.notice_entry)" :name="t(TEXTS.printNotice)" />
       <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">
         {{ t(TEXTS.planAgain) }}
       </RouterLink>
@@ -165,11 +155,7 @@ const showsQuorum = computed(() => {
       :heading="t(summarizeMeeting(meeting))"
       :note="t(describeAttendance(meeting.members.filter(({ present }) => present).length, meeting.needed.present))"
     >
-      <PrintButton
-        :path="`${communityApiPath}/board/${meeting.notice_entry}/print`"
-        :name="t(TEXTS.printNotice)"
-        main
-      />
+      <PrintButton :path="printPath(meeting.notice_entry)" :name="t(TEXTS.printNotice)" main />
     </VerdictCard>
 
     <MinutesCard
@@ -190,7 +176,7 @@ const showsQuorum = computed(() => {
       <div class="actions">
         <PrintButton
           v-if="meeting.agenda_entry && nextStep !== 'wait' && meeting.state !== 'cancelled'"
-          :path="`${communityApiPath}/board/${meeting.agenda_entry}/print`"
+          :path="printPath(meeting.agenda_entry)"
           :name="t(TEXTS.printAgenda)"
         />
         <template v-if="canEdit">

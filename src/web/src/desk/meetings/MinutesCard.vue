@@ -4,13 +4,13 @@ import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import { api, download } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { saveDownload } from '../file.ts';
 import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import PrintButton from '../parts/PrintButton.vue';
 import { tell } from '../told.ts';
 import { COLON, labelled } from '../words.ts';
-import { hasPassed, type Meeting } from './meeting.ts';
+import { hasPassed, type Meeting, type Resolution } from './meeting.ts';
 import { uploadScans } from './requests.ts';
 import ScanButton from './ScanButton.vue';
 import { ANSWERS, describeVerdict, describeVoteCount, SEMICOLON, TEXTS } from './words.ts';
@@ -33,7 +33,7 @@ const listNames = (predicate: (member: Meeting['members'][number]) => boolean): 
     .join(' · ') || t(TEXTS.nobody);
 
 /** Older minutes have only the votes in favour. */
-function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string {
+function listVotes({ agreed, opposed }: Resolution): string {
   const lines = [{ label: ANSWERS.agreed, names: listNames(({ id }) => agreed.includes(id)) }];
   if (opposed) {
     lines.push({ label: ANSWERS.opposed, names: listNames(({ id }) => opposed.includes(id)) });
@@ -55,15 +55,10 @@ async function startAssemblyPoll(text: string): Promise<void> {
 
 const { sending, problem, send } = useForm();
 const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
-  send(async () =>
-    saveBytes(
-      await download(`${meetingApiPath}/scans/${id}`),
-      `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`,
-    ),
+  send(() =>
+    saveDownload(`${meetingApiPath}/scans/${id}`, `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`),
   );
-
-const downloadEvidence = (): Promise<void> =>
-  send(async () => saveBytes(await download(`${meetingApiPath}/evidence`), 'evidence.zip'));
+const downloadEvidence = (): Promise<void> => send(() => saveDownload(`${meetingApiPath}/evidence`, 'evidence.zip'));
 
 const removeScan = (file: string): Promise<void> =>
   send(async () => {

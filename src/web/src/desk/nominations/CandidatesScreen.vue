@@ -12,7 +12,7 @@ import { useKeys } from '../keys.ts';
 import { openDueNotices } from '../notices/open-due.ts';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
-import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import '../parts/review.css';
 import './candidates.css';
 import DoubtList from './DoubtList.vue';
@@ -27,23 +27,13 @@ import ReviewCard from './ReviewCard.vue';
 import StatusBar from './StatusBar.vue';
 import { describeDeadline, TEXTS } from './words.ts';
 
-const {
-  community,
-  poll,
-  nomination = undefined,
-} = defineProps<{
-  community: string;
-  poll: string;
-  nomination?: string;
-}>();
+const { community, poll, nomination } = defineProps<{ community: string; poll: string; nomination?: string }>();
 const place = { community, poll };
 const route = useRoute();
 const router = useRouter();
 const electionQuery = useQuery(() => loadElection(place));
 
-const context = usePlace();
-const isReviewer = computed<boolean>(() => isInGroup(context.community.value));
-const isChair = computed<boolean>(() => rolesIn(context.community.value).includes('chair'));
+const { isChair, isInGroup: isReviewer } = usePlace();
 const isPublishing = computed<boolean>(() => route.path === candidatesPath(place, 'publish'));
 
 const takesNominations = computed<boolean>(() => {

@@ -3,24 +3,24 @@
  * Shows drafts to finalise, and final notices to print, post and photograph. Notices that are due together keep their
  * own texts and digests, but are handled in one go.
  */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { readProgress } from '../timeline/progress.ts';
-import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import DetourPanel from './DetourPanel.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { mayPost } from './posting.ts';
+import { readNotice } from './requests.ts';
 import RoundForm from './RoundForm.vue';
 import { roundHeading, TEXTS } from './words.ts';
 
@@ -31,19 +31,12 @@ const { community, poll, notice } = defineProps<{
   notice: string;
 }>();
 const path = { community, poll };
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
-const canEdit = computed(() => isInGroup(context.community.value));
+const { roles, isInGroup: canEdit } = usePlace();
 
 const noticeQuery = useQuery(async () => {
-  const requests = notice.split(',').map((id) =>
-    versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-      params: { path: { ...path, notice: id } },
-    }),
-  );
   const [{ poll: pollDetails, timeline }, all] = await Promise.all([
     readProgress(community, poll),
-    Promise.all(requests),
+    Promise.all(notice.split(',').map((id) => readNotice(path, id))),
   ]);
 
   const single = all.length === 1 ? all[0]?.value : undefined;

@@ -5,12 +5,13 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
-import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { readPoll } from '../polls.ts';
 import { readTimeline } from '../timeline/progress.ts';
 import { told } from '../told.ts';
-import { isInGroup, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
+import { listNotices, readNotices } from './requests.ts';
 import { TEXTS } from './words.ts';
 
 type NoticeSummary = Pick<Schema<'Notice'>, 'id' | 'digest'>;
@@ -26,34 +27,21 @@ const {
   kind: string;
 }>();
 const path = { community, poll };
-const context = usePlace();
+const { isInGroup } = usePlace();
 const router = useRouter();
 
 /** Leaves out drafts and notices that were written for an earlier list of candidates or result. */
 async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Promise<readonly NoticeSummary[]> {
   if (kind !== 'candidates' && kind !== 'result') return notices;
 
-  const pollDetails = await api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } });
-  const digests = await loadCurrentDigests(pollDetails);
-  const details = await Promise.all(
-    notices.map(({ id }) =>
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path: { ...path, notice: id } },
-      }),
-    ),
-  );
-  return details.filter((notice) => !isReplaced(notice, digests));
+  const digests = await loadCurrentDigests(await readPoll(path));
+  return (await readNotices(path, notices)).filter((notice) => !isReplaced(notice, digests));
 }
 
 async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefined> {
-  const [{ items }, { warnings }] = await Promise.all([
-    api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } }),
-    readTimeline(path),
-  ]);
-  const written = await dropReplaced(
-    kind,
-    items.filter((notice) => notice.kind === kind),
-  );
+  const [all, { warnings }] = await Promise.all([listNotices(path), readTimeline(path)]);
+  const ofKind = all.filter((notice) => notice.kind === kind);
+  const written = await dropReplaced(kind, ofKind);
 
   const draft = written.filter(({ digest }) => !digest).pop();
   const final = written.filter(({ digest }) => digest).pop();
@@ -61,7 +49,7 @@ async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefine
     warnings.some((warning) => warning.notice === kind && warning.code === code);
 
   if (final && hasWarning('notice_unposted')) return final.id;
-  if (!isInGroup(context.community.value)) return final?.id;
+  if (!isInGroup.value) return final?.id;
   // A list that was published again needs a new notice, and so does each new ruling.
   const needsNew = hasWarning('notice_unwritten') || kind === 'correction';
   return (draft ?? (needsNew ? undefined : final) ?? (await draftNotice(path, { kind }))).id;

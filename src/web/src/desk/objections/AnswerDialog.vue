@@ -17,8 +17,9 @@ import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FormActions from '../parts/FormActions.vue';
 import { addressOf } from '../roll/flats.ts';
+import { refuseFields } from '../validate.ts';
 import { labelled } from '../words.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import {
   DECISIONS,
   validateAnswer,
@@ -32,7 +33,7 @@ import CastDetails from './CastDetails.vue';
 import FindingFields from './FindingFields.vue';
 import RejectionWarning from './RejectionWarning.vue';
 import StatementPart from './StatementPart.vue';
-import { FOLLOW_UP_HINTS, TEXTS } from './words.ts';
+import { FOLLOW_UP_HINTS, nameObjection, TEXTS } from './words.ts';
 
 const { community, poll, objection, canAnswer } = defineProps<{
   community: string;
@@ -52,8 +53,8 @@ const flat = computed(() => {
   return details?.flat ? addressOf(details.flat) : details?.room;
 });
 
-const context = usePlace();
-const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
+const { poll: pollWork, roles } = usePlace();
+const isSupervisor = computed(() => roles.value.includes('supervisor'));
 const FLAT = bilingual('异议针对：', 'Flat concerned: ');
 const ASK_SUPERVISOR = bilingual(
   '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',
@@ -67,10 +68,7 @@ const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, toAn
 const otherNumbers = ref('');
 const { sending, problem, wrong, send } = useForm();
 const choices = computed(() => DECISIONS.map((value) => ({ value, name: t(NAMES[value] ?? TEXTS.decision) })));
-const heading = computed(() => {
-  const about = ABOUT[objection.about] ?? TEXTS.heading;
-  return t(bilingual(`第 ${objection.number} 号：${about.zh}`, `No. ${objection.number}: ${about.en}`));
-});
+const heading = computed(() => t(labelled(nameObjection(objection.number), ABOUT[objection.about] ?? TEXTS.heading)));
 
 async function reloadObjection(): Promise<void> {
   const all = await readAll('/api/v1/communities/{community}/polls/{poll}/objections', { path: { community, poll } });
@@ -85,15 +83,16 @@ const publish = (): Promise<void> =>
     const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
     const problems = [...validateAnswer(fields, objection.late)];
     if (!numbers) problems.push({ pointer: '/numbers', detail: t(TEXTS.numbersWrong) });
-    if (problems.length > 0) throw new Refused('fields', t(OBJECTION_TEXTS.fix), 422, 0, '', problems);
+    refuseFields(OBJECTION_TEXTS.fix, problems);
 
     // Answer this objection first. The server rejects text that identifies this objector, and such text must not be
     // published under the other objections either.
     const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
+    const answer = toAnswer(fields, objection.late);
     try {
       await api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
         params,
-        body: toAnswer(fields, objection.late),
+        body: answer,
       });
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'stale') await reloadObjection();
@@ -101,12 +100,9 @@ const publish = (): Promise<void> =>
     }
 
     if (numbers?.length) {
-      const body = { numbers, answer: toAnswer(fields, objection.late) };
+      const request = { params: { path: { community, poll } }, body: { numbers, answer } };
       try {
-        await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {
-          params: { path: { community, poll } },
-          body,
-        });
+        await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', request);
       } catch (reason) {
         // Load the new version, so that a retry can replace the answer that was just saved.
         await reloadObjection();
@@ -151,7 +147,7 @@ const publish = (): Promise<void> =>
         {{ t(FOLLOW_UP_HINTS[objection.about]!) }}
       </p>
       <RejectionWarning
-        v-if="fields.decision === 'rejected' && context.poll.value?.state === 'published'"
+        v-if="fields.decision === 'rejected' && pollWork?.state === 'published'"
         :community="community"
         :poll="poll"
       />
@@ -169,7 +165,6 @@ const publish = (): Promise<void> =>
         v-model="fields.summary"
         :label="t(TEXTS.summary)"
         :hint="t(TEXTS.summaryHint)"
-        :most="200"
         :wrong="wrong['summary']"
       />
       <TextField
@@ -186,7 +181,6 @@ const publish = (): Promise<void> =>
           v-model="otherNumbers"
           :label="t(TEXTS.numbers)"
           :hint="t(TEXTS.numbersHint)"
-          :most="200"
           :wrong="wrong['numbers']"
         />
       </details>

@@ -7,14 +7,14 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
-import { saveBytes } from '../../base/save.ts';
 import { t } from '../../i18n/index.ts';
 import { listCaveats, listCurrentItems } from '../../public/result/current.ts';
 import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
 import { tagOf } from '../../public/result/verdict.ts';
-import { api, download } from '../client.ts';
+import { api } from '../client.ts';
 import { maySeeExactFigures, saveFullRecord } from '../exact-figures.ts';
+import { saveDownload } from '../file.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
@@ -27,7 +27,7 @@ import StepButton from '../timeline/StepButton.vue';
 import RulingsFrame from '../rulings/RulingsFrame.vue';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, usePlace } from '../work.ts';
 import CountTrustees from './CountTrustees.vue';
 import { readExactResult, readResult } from './result.ts';
 import './result.css';
@@ -37,18 +37,18 @@ import TiePart from './TiePart.vue';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const context = usePlace();
+const path = { community, poll };
+const { community: communityWork, roles } = usePlace();
 const resultQuery = useQuery(async () => {
   const progress = await readProgress(community, poll);
   const { state } = progress.timeline;
   const count =
     state === 'closed' ? await api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }) : undefined;
   const counted = isCounted(state) ? await readResult(poll) : undefined;
-  const wantsExact = counted?.result.edition === 'public' && maySeeExactFigures(context.community.value);
+  const wantsExact = counted?.result.edition === 'public' && maySeeExactFigures(communityWork.value);
   return { progress, count, counted, exact: wantsExact ? await readExactResult(community, poll) : undefined };
 });
 
-const roles = computed(() => rolesIn(context.community.value));
 const tiedItem = computed(() => resultQuery.value?.counted && tiedElection(resultQuery.value.counted.result));
 
 const resultLines = computed(() => {
@@ -80,7 +80,7 @@ const recordPath = `/api/v1/public/polls/${poll}/record`;
 const { sending, problem, send } = useForm();
 const saveRecord = (): Promise<void> =>
   send(async () => {
-    saveBytes(await download(recordPath), 'record.zip');
+    await saveDownload(recordPath, 'record.zip');
     tell(TEXTS.recordIs);
   });
 const hasFullRecord = ref(false);
@@ -94,12 +94,7 @@ const downloadFullRecord = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.result) }}</h1>
-  <RulingsFrame
-    :community="community"
-    :poll="poll"
-    :state="resultQuery.value?.progress.timeline.state"
-    @changed="refresh"
-  >
+  <RulingsFrame v-bind="path" :state="resultQuery.value?.progress.timeline.state" @changed="refresh">
     <!-- The operator comes here to confirm an order, but may read only the public result. -->
     <p v-if="resultQuery.problem?.status === 403">
       <a class="button" :href="`/p/${poll}#/result`">{{ t(TEXTS.publicResult) }}</a>
@@ -109,15 +104,13 @@ const downloadFullRecord = (): Promise<void> =>
         <PageActions>
           <SheetButton
             v-if="exact || counted.result.edition === 'full'"
-            :community="community"
-            :poll="poll"
+            v-bind="path"
             sheet="summary"
             :name="t(TEXTS.sheet)"
           />
           <SheetButton
             v-if="progress.timeline.state !== 'counted'"
-            :community="community"
-            :poll="poll"
+            v-bind="path"
             sheet="poster"
             :name="t(TEXTS.poster)"
           />
@@ -167,8 +160,7 @@ const downloadFullRecord = (): Promise<void> =>
             <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
             <TiePart
               v-if="tiedItem && !counted.result.awaiting"
-              :community="community"
-              :poll="poll"
+              v-bind="path"
               :item="tiedItem"
               :lot="counted.lot"
               :published="progress.timeline.state !== 'counted'"

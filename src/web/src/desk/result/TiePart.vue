@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Resolves a tie by drawing lots or holding a revote, as the poll's rules require. */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import { useRouter } from 'vue-router';
+import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -14,9 +15,9 @@ import NewsButton from '../news/NewsButton.vue';
 import { describeTieLot } from '../news/texts.ts';
 import { TEXTS as LOT } from '../nominations/list-words.ts';
 import LotDialog from '../nominations/LotDialog.vue';
-import ReasonDialog from '../roll/ReasonDialog.vue';
-import { listPolls } from '../polls.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import FormDialog from '../parts/FormDialog.vue';
+import { listPolls, readPoll } from '../polls.ts';
+import { loadWork, usePlace } from '../work.ts';
 import { TIE } from './words.ts';
 
 const { community, poll, item, lot, published } = defineProps<{
@@ -40,11 +41,7 @@ const tieBreak = useQuery(async () => {
   const laterPolls = polls
     .slice(polls.findIndex(({ id }) => id === poll) + 1)
     .filter(({ state }) => state !== 'cancelled');
-  const laterDetails = await Promise.all(
-    laterPolls.map(({ id }) =>
-      api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } }),
-    ),
-  );
+  const laterDetails = await Promise.all(laterPolls.map(({ id }) => readPoll({ community, poll: id })));
 
   // A recount that changes who is tied outdates a re-vote, and the service then asks for a new one.
   const isUnsettled = tasks.some((task) => task.kind === 'settle_tie' && task.poll === poll);
@@ -59,8 +56,7 @@ const hasSeatTie = ties.some(({ seats }) => seats > 0);
 const hasAlternateTie = ties.some(({ seats }) => seats === 0);
 /** A draw decides every tie, except one for a seat that goes to a re-vote. */
 const listUndecided = (byLot: boolean): typeof ties => ties.filter(({ seats }) => !lot?.seed || (seats > 0 && !byLot));
-const context = usePlace();
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const { isChair } = usePlace();
 const openDialog = ref<'announce' | 'seed' | 'revote'>();
 
 function showLot(): void {
@@ -69,9 +65,9 @@ function showLot(): void {
 }
 
 const router = useRouter();
-async function beginRevote(_: string, header: Readonly<Record<string, string>>): Promise<void> {
+async function beginRevote(key: Form['key']): Promise<void> {
   const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/revote', {
-    params: { ...params, header },
+    params: { ...params, header: key('tie') },
   });
   await loadWork();
   await router.push(linkTo('', community, id));
@@ -115,13 +111,12 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
         </button>
       </template>
     </AskedPart>
-    <ReasonDialog
+    <FormDialog
       v-if="openDialog === 'revote'"
-      :heading="TIE.revote"
-      :note="TIE.revoteNote"
-      :reasons="[{ value: 'tie', name: TIE.heading }]"
-      :name="TIE.revote"
-      :act="beginRevote"
+      :heading="t(TIE.revote)"
+      :warning="t(TIE.revoteNote)"
+      :button="t(TIE.revote)"
+      :submit="beginRevote"
       @close="openDialog = undefined"
     />
     <LotDialog

@@ -9,7 +9,7 @@ import { describeModels } from '../items/models.ts';
 import { openDueNotices } from '../notices/open-due.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { tasksOf, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { canCountLapsed } from './lapse.ts';
 import type { Progress } from './progress.ts';
 import { proposeVotingFromToday, STEP_ICONS, STEP_NOTICES } from './steps.ts';
@@ -18,15 +18,15 @@ import { findStepWords, TEXTS } from './words.ts';
 
 const { progress, opensAtOnce } = defineProps<{
   progress: Progress;
-  main: boolean;
+  main?: boolean;
   opensAtOnce?: boolean;
   /** Overrides the step's name as the button label. */
   label?: Bilingual | undefined;
 }>();
 const emit = defineEmits<{ done: [] }>();
 const next = computed(() => progress.timeline.next);
-const context = usePlace();
-const hasEnded = computed(() => canCountLapsed(tasksOf(context.community.value)?.tasks ?? [], progress.poll.id));
+const { community: communityWork, taskList } = usePlace();
+const hasEnded = computed(() => canCountLapsed(taskList.value?.tasks ?? [], progress.poll.id));
 const words = computed(() => next.value && findStepWords(next.value, hasEnded.value));
 const name = computed(() => words.value?.name ?? TEXTS.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
@@ -38,14 +38,12 @@ const router = useRouter();
  * instead of saying that all checks passed.
  */
 const reminder = computed(() => {
-  const isUnchecked =
-    progress.poll.convener === 'preparatory_group' && context.community.value?.group_until === undefined;
-  const reminders = [describeModels(progress.poll.items), isUnchecked ? TEXTS.groupLimitUnchecked : undefined].flatMap(
-    (words) => words ?? [],
-  );
-  return reminders.length > 0
-    ? { zh: reminders.map(({ zh }) => zh).join(''), en: reminders.map(({ en }) => en).join(' ') }
-    : undefined;
+  const isUnchecked = progress.poll.convener === 'preparatory_group' && communityWork.value?.group_until === undefined;
+  const models = describeModels(progress.poll.items);
+  if (!isUnchecked) return models;
+
+  const { zh, en } = TEXTS.groupLimitUnchecked;
+  return models ? { zh: models.zh + zh, en: `${models.en} ${en}` } : { zh, en };
 });
 
 /** The plan may expect the announcement on a later day, but the dialog makes it today. */
@@ -86,17 +84,10 @@ function finish(): void {
     <!-- The key resets the dialog when the step changes, which discards outdated dates and reasons. -->
     <StepDialog
       :key="JSON.stringify(next)"
-      :community="progress.poll.community"
-      :poll="progress.poll.id"
-      :version="progress.version"
+      :progress="progress"
       :next="next"
       :words="words"
-      :timeline="progress.timeline"
       :voting="votingFromToday ?? progress.timeline.proposed_voting"
-      :details="progress.poll"
-      :is-paper-only="progress.poll.paper_only === true"
-      :has-election="progress.poll.items.some(({ type }) => type === 'committee')"
-      :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
       :reminder="next.action === 'announce' ? reminder : undefined"
       @close="isOpen = false"
       @done="finish"

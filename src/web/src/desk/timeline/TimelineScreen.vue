@@ -27,7 +27,7 @@ import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { hasLapsedIn, isDue, loadTasks, loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
+import { hasLapsedIn, isDue, loadTasks, loadWork, usePlace } from '../work.ts';
 import { isCancellable } from './cancel.ts';
 import ClockPart from './ClockPart.vue';
 import { closeOf, listDates, withShortDays } from './dates.ts';
@@ -47,15 +47,14 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const progressQuery = useQuery(
   async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0],
 );
-const context = usePlace();
-const roles = computed(() => rolesIn(context.community.value));
-const isChair = computed(() => roles.value.includes('chair'));
+const { community: communityWork, poll: pollWork, taskList, roles, isChair } = usePlace();
 const state = computed(() => progressQuery.value?.timeline.state ?? '');
 
-const tasks = computed(() => listTasks(context.community.value, (task) => task.poll === poll));
+const tasks = computed(() => listTasks(communityWork.value, (task) => task.poll === poll));
+const pollTasks = computed(() => tasks.value.map(({ task }) => task));
 const topTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const otherTasks = computed(() => tasks.value.filter((line) => line !== topTask.value));
-const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
+const hasLapsed = computed(() => hasLapsedIn(communityWork.value, poll));
 const awaitsNotice = computed(() => topTask.value?.task.kind === 'post_cancellation');
 
 /** The next step's blockers, except those already covered by a task on this screen. */
@@ -86,16 +85,13 @@ function describeBlocker({ code, period, words }: Schema<'NextStep'>['blockers']
 const earlyStep = computed(() => {
   if (!progressQuery.value || !topTask.value || topTask.value.task.area === 'poll' || blockers.value.length === 0)
     return undefined;
-  const pollTasks = tasks.value.map(({ task }) => task);
-  const next = findNextStep(progressQuery.value, roles.value, topTask.value.task, pollTasks);
+  const next = findNextStep(progressQuery.value, roles.value, topTask.value.task, pollTasks.value);
   return next.step === 'aside' ? next : undefined;
 });
 
 const milestones = computed(() => {
-  const pollTasks = tasks.value.map(({ task }) => task);
-  return progressQuery.value
-    ? listDates(progressQuery.value.poll, progressQuery.value.timeline, pollTasks, context.community.value?.group_until)
-    : [];
+  const progress = progressQuery.value;
+  return progress ? listDates(progress.poll, progress.timeline, pollTasks.value, communityWork.value?.group_until) : [];
 });
 
 /** Warns if the planned dates would miss the deadline of the petition that requested this poll. */
@@ -103,9 +99,7 @@ const petitionWarning = computed(() =>
   progressQuery.value?.timeline.warnings.find(({ code }) => code === 'petition_limit'),
 );
 
-const answersPetition = computed(
-  () => tasksOf(context.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined,
-);
+const answersPetition = computed(() => taskList.value?.polls.find(({ id }) => id === poll)?.petition !== undefined);
 
 const REVERTIBLE_STATES = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
@@ -138,12 +132,9 @@ function findRemedyLink(code: string): string | undefined {
 /** The time of the next scheduled event: nominations closing, or voting opening or closing. */
 const nextEventAt = computed(() => {
   const details = progressQuery.value?.poll;
-  if (state.value === 'nominating') return context.poll.value?.until;
-  return state.value === 'announced'
-    ? details?.meeting?.opens
-    : details && state.value === 'open'
-      ? closeOf(details)
-      : undefined;
+  if (state.value === 'nominating') return pollWork.value?.until;
+  if (state.value === 'announced') return details?.meeting?.opens;
+  return details && state.value === 'open' ? closeOf(details) : undefined;
 });
 const refresh = (): Promise<unknown> => Promise.all([progressQuery.again(), loadWork()]);
 useRepeat(() => state.value === 'closed', refresh);
@@ -162,6 +153,17 @@ const beginAgain = (): Promise<void> =>
     await router.push(`/c/${community}/p/${created.id}/items`);
     tell(message);
   });
+
+/** The button that calls `beginAgain`, unless the poll cannot be repeated or a task's row has its own. */
+const restart = computed(() => {
+  const progress = progressQuery.value;
+  if (state.value === 'cancelled') return { label: TEXTS.beginAgain, isMain: !awaitsNotice.value };
+  if (!progress?.timeline.can_repeat || otherTasks.value.some(({ task }) => task.kind === 'elect_again'))
+    return undefined;
+
+  if (topTask.value?.task.kind === 'elect_again') return { label: TEXTS.electAgain, isMain: true };
+  return { label: progress.poll.decided_nothing ? TEXTS.repeat : TEXTS.repeatOpen, isMain: false };
+});
 
 const openDialog = ref<'back' | 'cancel'>();
 const hasJustGoneBack = ref(false);
@@ -183,7 +185,7 @@ async function finishDialog(): Promise<void> {
         :poll="poll"
         :label="NEWS_TEXTS.postReasons"
       />
-      <GroupPostButton :post="writePollPost(progress, { tasks: tasksOf(context.community.value)?.tasks })" />
+      <GroupPostButton :post="writePollPost(progress, { tasks: taskList?.tasks })" />
     </PageActions>
     <div class="card road-card"><TimelineStrip :progress="progress" /></div>
     <RoundLink :poll="progress.poll" />
@@ -194,34 +196,14 @@ async function finishDialog(): Promise<void> {
         <NextCard :progress="progress" :line="topTask" :offers-early-step="!earlyStep" @done="refresh">
           <template #buttons>
             <button
-              v-if="isChair && state === 'cancelled'"
+              v-if="isChair && restart"
               type="button"
               class="button"
-              :class="{ main: !awaitsNotice }"
+              :class="{ main: restart.isMain }"
               :disabled="sending"
               @click="beginAgain"
             >
-              {{ t(TEXTS.beginAgain) }}
-            </button>
-            <button
-              v-else-if="
-                isChair && progress.timeline.can_repeat && otherTasks.every(({ task }) => task.kind !== 'elect_again')
-              "
-              type="button"
-              class="button"
-              :class="{ main: topTask?.task.kind === 'elect_again' }"
-              :disabled="sending"
-              @click="beginAgain"
-            >
-              {{
-                t(
-                  topTask?.task.kind === 'elect_again'
-                    ? TEXTS.electAgain
-                    : progress.poll.decided_nothing
-                      ? TEXTS.repeat
-                      : TEXTS.repeatOpen,
-                )
-              }}
+              {{ t(restart.label) }}
             </button>
             <RouterLink
               v-else-if="progress.timeline.repeated_by"
@@ -259,13 +241,13 @@ async function finishDialog(): Promise<void> {
               </RouterLink>
             </li>
           </ul>
-          <StepButton v-if="earlyStep" :progress="progress" :main="false" :label="earlyStep.stepName" @done="refresh" />
+          <StepButton v-if="earlyStep" :progress="progress" :label="earlyStep.stepName" @done="refresh" />
         </section>
         <section v-if="otherTasks.length > 0" class="card">
           <header><h2>{{ t(TEXTS.beside) }}</h2></header>
           <TaskLines :tasks="otherTasks" :poll="poll">
             <template #button="{ line }">
-              <StepButton v-if="line.task.mine && line.task.step" :progress="progress" :main="false" @done="refresh" />
+              <StepButton v-if="line.task.mine && line.task.step" :progress="progress" @done="refresh" />
               <button
                 v-else-if="line.task.mine && line.task.kind === 'elect_again'"
                 type="button"
@@ -304,9 +286,7 @@ async function finishDialog(): Promise<void> {
     </div>
     <ReturnDialog
       v-if="openDialog"
-      :community="community"
-      :poll="poll"
-      :version="progress.version"
+      :progress="progress"
       :earlier="openDialog === 'back' ? earlier : []"
       :answers-petition="answersPetition"
       @close="openDialog = undefined"
