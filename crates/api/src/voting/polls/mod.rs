@@ -1,21 +1,19 @@
 //! Staff routes for polls (表决): editing the questions and changing the state.
 
 mod calls;
-mod contact;
 mod next_vote;
 mod objections;
 mod own_objections;
 mod preview;
 mod public;
 mod reasons;
-mod restart;
-mod revote;
 mod rules;
 mod staff;
 mod steps;
 mod tie_lot;
 mod timeline;
 
+use actix_web::web::Bytes;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -23,13 +21,15 @@ use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaMatter, ChoiceItem, Scope};
 use yepiao_flows::accounts::access::CommunityAccess;
-use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::voting::convening::polls::{self, LockedPoll, Meeting};
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
 use yepiao_server::views::meaning::ItemMeaning;
-use yepiao_server::views::polls::{Poll, poll_reply};
+use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
 use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 
@@ -232,16 +232,14 @@ pub(crate) fn routes(router: &mut Router) {
         create_poll: Access::community(Permission::Prepare),
         show_poll: Access::community(Permission::See).read_only(),
         update_poll: Access::community(Permission::Prepare),
+        set_contact: Access::community(Permission::Prepare),
     });
     steps::routes(router);
-    revote::routes(router);
-    restart::routes(router);
     next_vote::routes(router);
     tie_lot::routes(router);
     timeline::routes(router);
     preview::routes(router);
     rules::routes(router);
-    contact::routes(router);
     staff::routes(router);
     objections::routes(router);
     own_objections::routes(router);
@@ -254,9 +252,36 @@ fn lock_for_update(
     access: &CommunityAccess,
     path: &PollPath,
     version: Result<i64, Code>,
-) -> Result<polls::LockedPoll> {
+) -> Result<LockedPoll> {
     polls::load(ctx, access, &path.poll)?;
     Ok(polls::lock_at_version(ctx, access, &path.poll, version?)?)
+}
+
+/// Locks the poll at the version in `If-Match`, changes it, and responds with the changed poll.
+fn change_poll(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Bytes,
+    change: impl Fn(&mut Context<'_>, &CommunityAccess, &mut LockedPoll) -> Result<()> + Send + 'static,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body, move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        change(ctx, access, &mut poll)?;
+        poll_reply(200, &poll)
+    })
+}
+
+fn draft_reply(draft: &polls::Poll) -> Result<Reply> {
+    let location = format!("/api/v1/communities/{}/polls/{}", draft.row.community_id, draft.row.id);
+    Ok(reply::with_header(poll_reply(201, draft)?, "Location", location))
+}
+
+fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Refusal> {
+    Ok(Meeting {
+        opens: parse_time_field("opens", opens)?,
+        closes: parse_time_field("closes", closes)?,
+    })
 }
 
 /// Parses the pagination cursor: the creation time and id of the last poll on the previous page.
@@ -286,14 +311,8 @@ fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let limit = page.fetch_limit()?;
         let (at, id) = parse_cursor(&page)?;
-        reply::json(
-            200,
-            &to_poll_page(
-                polls::page(ctx, access, TimeCursor { at, id: &id }, limit)?,
-                limit,
-                ctx.now,
-            ),
-        )
+        let items = polls::page(ctx, access, TimeCursor { at, id: &id }, limit)?;
+        reply::json(200, &to_poll_page(items, limit, ctx.now))
     })
 }
 
@@ -304,15 +323,10 @@ fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 #[route(POST, "/api/v1/communities/{community}/polls")]
 #[operation_id = "begin"]
 #[responds(201, "A draft", Poll, headers("Location", "ETag"))]
-fn create_poll(
-    call: StaffCall,
-    path: PathParams<CommunityPath>,
-    body: Body<PollBody, LARGE_BODY_LIMIT>,
-) -> PendingAnswer {
+fn create_poll(call: StaffCall, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::create(ctx, access, body.read()?.into(), None)?;
-        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
-        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+        draft_reply(&poll)
     })
 }
 
@@ -336,10 +350,25 @@ fn update_poll(
     path: PathParams<PollPath>,
     body: Body<PollBody, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::update(ctx, access, &mut poll, body.read()?.into())?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(polls::update(ctx, access, poll, body.read()?.into())?)
+    })
+}
+
+/// Set the contact person whom owners can ask for help.
+///
+/// Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
+/// and members may do this.
+#[route(PUT, "/api/v1/communities/{community}/polls/{poll}/contact")]
+#[operation_id = "set"]
+#[header("If-Match", "The last ETag you received")]
+#[responds(200, "Changed", Poll, headers("ETag"))]
+fn set_contact(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PollContact>,
+) -> PendingAnswer {
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(polls::set_contact(ctx, access, poll, body.read()?.into())?)
     })
 }

@@ -1,16 +1,17 @@
-//! Creating a poll with the settings of an earlier one.
+//! Creates a poll from an earlier one: the next vote with the same settings, a restart, a re-vote
+//! (再次表决) after a tie, or a run-off (第二轮表决) after an undecided choice.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_flows::accounts::access::{self, CommunityAccess};
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::voting::results::next_vote;
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_flows::voting::results::{next_vote, restart, ties};
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
 
-use crate::voting::polls::PollBody;
 use crate::voting::polls::rules::CommunityRules;
+use crate::voting::polls::{PollBody, draft_reply};
 
 /// The settings that a new poll inherits from an earlier one.
 #[response]
@@ -66,16 +67,6 @@ struct HandoverTrustees {
 
 impl Handover {
     fn new(last: &polls::Poll, handover: next_vote::Handover) -> Result<Self> {
-        let next_vote::Handover {
-            convener,
-            roll,
-            rules,
-            notice_places,
-            staff,
-            trustees,
-            is_erased,
-        } = handover;
-
         let to_roll = |roll: next_vote::CurrentRoll| {
             let (since, changed_units) = roll.changed_since.unzip();
             HandoverRoll {
@@ -92,16 +83,16 @@ impl Handover {
 
         Ok(Self {
             title: last.row.title.clone(),
-            convener,
-            roll: roll.map(to_roll),
-            rules: CommunityRules::new(&last.row.community_id, rules)?,
+            convener: handover.convener,
+            roll: handover.roll.map(to_roll),
+            rules: CommunityRules::new(&last.row.community_id, handover.rules)?,
             contact: last.contact.as_ref().map(PollContact::from),
-            notice_places,
-            staff: staff.into_iter().map(to_staff).collect(),
-            trustees: trustees.map(|next_vote::TrusteeProposal { names, needed }| {
+            notice_places: handover.notice_places,
+            staff: handover.staff.into_iter().map(to_staff).collect(),
+            trustees: handover.trustees.map(|next_vote::TrusteeProposal { names, needed }| {
                 HandoverTrustees { names, needed }
             }),
-            erased: is_erased,
+            erased: handover.is_erased,
         })
     }
 }
@@ -110,6 +101,9 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {
         show_handover: Access::community(Permission::Prepare).read_only(),
         begin_next_vote: Access::community(Permission::Prepare),
+        create_revote: Access::community(Permission::Conduct),
+        create_run_off: Access::community(Permission::Conduct),
+        restart_poll: Access::community(Permission::Conduct),
     });
 }
 
@@ -149,7 +143,61 @@ fn begin_next_vote(
     call.write(body.raw_bytes(), move |ctx, access| {
         let last = load_last_poll(ctx, access, &path)?;
         let poll = next_vote::begin(ctx, access, &last, body.read()?.into())?;
-        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
-        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+        draft_reply(&poll)
+    })
+}
+
+/// Create a re-vote between tied candidates.
+///
+/// This is possible once a result with a tie for seats is published, if the rule set allows
+/// re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
+/// nominated. Only the chair may do this.
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/revote")]
+#[operation_id = "begin_revote"]
+#[responds(201, "Started", Poll, headers("ETag"))]
+fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let tied_poll = polls::lock(ctx, access, &path.poll)?;
+        poll_reply(201, &ties::create_revote(ctx, access, &tied_poll)?)
+    })
+}
+
+/// Create a run-off between the leading options.
+///
+/// This is possible once a published result includes a choice that ended with `no_decision`. The
+/// run-off starts as a draft with the options listed in the certificate's `run_off` field, which
+/// cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
+/// chair may do this.
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/run-off")]
+#[responds(201, "A draft", Poll, headers("ETag"))]
+fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let first_round = polls::lock(ctx, access, &path.poll)?;
+        poll_reply(201, &ties::create_run_off(ctx, access, &first_round)?)
+    })
+}
+
+/// Restart a cancelled poll, or hold a new vote on undecided questions.
+///
+/// Creates a draft with the same texts, questions, rules and contact, and all nominations that were
+/// neither rejected nor withdrawn. The community's roll is published again, and all periods
+/// restart. If owners have already seen the title, a number is appended to it. A re-vote starts
+/// again with all of the tied candidates. Only the chair may do this.
+///
+/// If the result has been published, the draft contains only the undecided questions. It always
+/// gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
+/// `can_repeat` field tells you whether there are undecided questions that no later poll covers.
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/begin-again")]
+#[operation_id = "begin_again"]
+#[responds(201, "A draft", Poll, headers("Location", "ETag"))]
+fn restart_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let last = polls::lock(ctx, access, &path.poll)?;
+
+        let poll = restart::restart(ctx, access, &last)?;
+        draft_reply(&poll)
     })
 }

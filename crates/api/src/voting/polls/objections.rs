@@ -457,10 +457,8 @@ fn show_objected_ballots(call: StaffCall, path: PathParams<ObjectionPath>) -> Pe
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
         let voters = objections::load_casts_and_log_access(ctx, access, &poll, &objection)?;
-        reply::json(
-            200,
-            &ObjectedFlat { voters: voters.into_iter().map(ObjectedVoter::from).collect() },
-        )
+        let view = ObjectedFlat { voters: voters.into_iter().map(ObjectedVoter::from).collect() };
+        reply::json(200, &view)
     })
 }
 

@@ -5,19 +5,18 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::log::opening::Maker as CredentialMaker;
-use yepiao_flows::voting::convening::polls::{self, Meeting};
+use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::guidance::review::{self, ReviewOptions};
 use yepiao_flows::voting::reports::notices;
 use yepiao_flows::voting::results::{counting, disclosure};
 use yepiao_server::outside::gateway::host;
 use yepiao_server::prelude::*;
-use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::disclosure::ResultDisclosure;
 use yepiao_server::views::plan::{PlanStage, StepWarning};
 use yepiao_server::views::{NoticePart, to_notice_parts};
 
-use crate::voting::polls::lock_for_update;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
+use crate::voting::polls::{lock_for_update, parse_meeting};
 
 /// The step to preview, with the same fields as the request that performs it.
 #[derive(Deserialize, ToSchema)]
@@ -90,13 +89,6 @@ struct PreviewedNotice {
     relayed_by: Option<Enterer>,
 }
 
-fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Error> {
-    Ok(Meeting {
-        opens: parse_time_field("opens", opens)?,
-        closes: parse_time_field("closes", closes)?,
-    })
-}
-
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {
         preview_step: Access::community(Permission::Conduct).changing_nothing(),
@@ -127,11 +119,9 @@ fn preview_step(
             _ => (None, None),
         };
 
-        let findings = review::review(
-            ctx,
-            &poll,
-            ReviewOptions { meeting, origin: Some(service.web_origin()), reader: Some(access) },
-        )?;
+        let options =
+            ReviewOptions { meeting, origin: Some(service.web_origin()), reader: Some(access) };
+        let findings = review::review(ctx, &poll, options)?;
 
         let kind = match step {
             PreviewStepBody::PublishRoll { roll_version } => {
@@ -139,26 +129,16 @@ fn preview_step(
                 Kind::Roll
             }
             PreviewStepBody::OpenNomination { override_reason, override_reasons } => {
-                polls::open_nomination(
-                    ctx,
-                    access,
-                    &mut poll,
-                    merge_reasons(override_reason, override_reasons),
-                )?;
+                let reasons = merge_reasons(override_reason, override_reasons);
+                polls::open_nomination(ctx, access, &mut poll, reasons)?;
                 Kind::CallForCandidates
             }
             PreviewStepBody::Announce {
                 opens, closes, override_reason, override_reasons, ..
             } => {
                 let meeting = parse_meeting(&opens, &closes)?;
-                polls::announce(
-                    ctx,
-                    access,
-                    &mut poll,
-                    meeting,
-                    None,
-                    merge_reasons(override_reason, override_reasons),
-                )?;
+                let reasons = merge_reasons(override_reason, override_reasons);
+                polls::announce(ctx, access, &mut poll, meeting, None, reasons)?;
                 Kind::Meeting
             }
             PreviewStepBody::PublishResult { reason } => {
@@ -185,7 +165,6 @@ fn preview_step(
             });
         }
 
-        let warnings = findings.into_iter().map(StepWarning::from).collect();
         let plan = PlanStage::list(&polls::plan_calendar(ctx, &poll)?.stages);
         let disclosure = match kind {
             Kind::Result => {
@@ -194,23 +173,17 @@ fn preview_step(
             }
             _ => None,
         };
-        let relayed_by = notice.find_mark(ctx)?;
-        let state = poll.phase();
-        let places = notice.places;
-        let notice = to_notice_parts(notice.text.parts);
-        reply::json(
-            200,
-            &StepPreview {
-                state,
-                kind,
-                notice,
-                relayed_by,
-                companions,
-                places,
-                warnings,
-                disclosure,
-                plan,
-            },
-        )
+        let preview = StepPreview {
+            state: poll.phase(),
+            kind,
+            relayed_by: notice.find_mark(ctx)?,
+            notice: to_notice_parts(notice.text.parts),
+            companions,
+            places: notice.places,
+            warnings: findings.into_iter().map(StepWarning::from).collect(),
+            disclosure,
+            plan,
+        };
+        reply::json(200, &preview)
     })
 }

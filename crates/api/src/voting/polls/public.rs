@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::upkeep::retention;
 use yepiao_flows::voting::balloting::casting::requests;
 use yepiao_flows::voting::balloting::opening::voters;
@@ -55,24 +56,17 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
         let [at, id] = page.after_key()?;
         let at = Timestamp::from_millis(parse_cursor_key(&at, i64::MAX)?);
 
-        let rows = polls::list_all_public_polls(
-            ctx,
-            query.q.as_deref(),
-            TimeCursor { at, id: &id },
-            limit,
-        )?;
+        let cursor = TimeCursor { at, id: &id };
+        let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), cursor, limit)?;
         let to_item = |row: poll::PublicPoll| PublicPollListItem {
             id: row.id.into(),
             title: row.title,
             state: row.state,
             community_name: row.community,
         };
-        let page = Page::new(
-            rows,
-            limit,
-            |row| [row.created_at.as_millis().to_string(), row.id.to_string()],
-            to_item,
-        );
+        let key =
+            |row: &poll::PublicPoll| [row.created_at.as_millis().to_string(), row.id.to_string()];
+        let page = Page::new(rows, limit, key, to_item);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
@@ -91,10 +85,8 @@ fn list_polls(
         let (at, id) = parse_cursor(&page)?;
         let public_polls =
             polls::public_page(ctx, &path.community, TimeCursor { at, id: &id }, limit)?;
-        Ok(reply::with_one_minute_cache(reply::json(
-            200,
-            &to_poll_page(public_polls, limit, ctx.now),
-        )?))
+        let page = to_poll_page(public_polls, limit, ctx.now);
+        Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
 
@@ -146,7 +138,8 @@ fn list_steps(
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         let limit = page.fetch_limit()?;
-        let after = steps::parse_cursor(&page)?;
+        let [after] = page.after_key()?;
+        let after = parse_cursor_key(&after, -1)?;
         let step_rows = polls::list_steps(ctx, &poll, after, limit)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &steps::to_step_page(step_rows, limit))?))
     })
@@ -231,12 +224,7 @@ fn list_voters(
 
         // Forbid indexing. The roll is public for a limited time, and a search engine would keep it
         // for longer.
-        let response = reply::with_header(
-            reply::json(200, &view)?,
-            "X-Robots-Tag",
-            "noindex, nofollow, noarchive".into(),
-        );
-        Ok(reply::with_one_minute_cache(response))
+        roll_reply(&view)
     })
 }
 
@@ -272,11 +260,13 @@ fn list_corrections(
         let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(rows, limit, key, |(_, change)| RollChange::from(change.clone()));
 
-        let response = reply::json(200, &RollCorrections { total, page })?;
-        Ok(reply::with_one_minute_cache(reply::with_header(
-            response,
-            "X-Robots-Tag",
-            "noindex, nofollow, noarchive".into(),
-        )))
+        roll_reply(&RollCorrections { total, page })
     })
+}
+
+/// Builds a cacheable response that search engines must not index.
+fn roll_reply(view: &impl Serialize) -> Result<Reply> {
+    let robots = "noindex, nofollow, noarchive".into();
+    let response = reply::with_header(reply::json(200, view)?, "X-Robots-Tag", robots);
+    Ok(reply::with_one_minute_cache(response))
 }

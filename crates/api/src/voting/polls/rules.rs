@@ -10,10 +10,10 @@ use yepiao_flows::voting::balloting::check_offer;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::{CommunityAccess, OptionExt};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::{Poll, poll_reply};
+use yepiao_server::views::polls::Poll;
 use yepiao_store::ids::Entity;
 
-use crate::voting::polls::lock_for_update;
+use crate::voting::polls::change_poll;
 
 /// The rule set of a poll.
 #[response]
@@ -228,13 +228,10 @@ fn choose_rules(
     path: PathParams<PollPath>,
     body: Body<RuleOverridesBody>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
         let adjustments: Vec<Adjustment> =
             body.read()?.changes.into_iter().map(Adjustment::from).collect();
-        polls::choose_variants(ctx, access, &mut poll, &adjustments)?;
-        poll_reply(200, &poll)
+        Ok(polls::choose_variants(ctx, access, poll, &adjustments)?)
     })
 }
 
@@ -271,11 +268,8 @@ fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAns
 fn download_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let response = reply::with_header(
-            reply::raw(poll.row.rules),
-            "Content-Type",
-            "application/toml".into(),
-        );
+        let text = reply::raw(poll.row.rules);
+        let response = reply::with_header(text, "Content-Type", "application/toml".into());
         Ok(reply::with_one_minute_cache(response))
     })
 }

@@ -3,17 +3,15 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_flows::voting::balloting::opening::schedule;
-use yepiao_flows::voting::convening::polls::{self, Meeting, WaiverReasons};
+use yepiao_flows::voting::convening::polls::{self, WaiverReasons};
 use yepiao_flows::voting::reports::filing;
 use yepiao_flows::voting::results::finality;
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
-use yepiao_server::state::clock::parse_time_field;
-use yepiao_server::views::polls::{Poll, poll_reply};
+use yepiao_server::views::polls::Poll;
 use yepiao_store::voting::poll_step::{Step, StepAction};
 
-use crate::voting::polls::lock_for_update;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
+use crate::voting::polls::{change_poll, parse_meeting};
 
 /// The request body for a step that is allowed only after a legally required period has ended.
 #[request(as = StepRequest)]
@@ -130,26 +128,16 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-/// Parses the pagination cursor: the number of the last step on the previous page.
-pub(super) fn parse_cursor(page: &PageQuery) -> Result<i64, Code> {
-    let [after] = page.after_key()?;
-    parse_cursor_key(&after, -1)
-}
-
 pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
-    Page::new(
-        steps,
-        limit,
-        |step| [step.seq.to_string()],
-        |step| StepView {
-            at: to_rfc3339(step.at),
-            action: step.action,
-            state: step.state,
-            round: step.round,
-            reason: step.reason,
-            override_reason: step.override_reason,
-        },
-    )
+    let to_view = |step: Step| StepView {
+        at: to_rfc3339(step.at),
+        action: step.action,
+        state: step.state,
+        round: step.round,
+        reason: step.reason,
+        override_reason: step.override_reason,
+    };
+    Page::new(steps, limit, |step| [step.seq.to_string()], to_view)
 }
 
 /// Publish a version of the roll (名册公示).
@@ -164,11 +152,8 @@ fn publish_roll(
     path: PathParams<PollPath>,
     body: Body<PublishRollBody>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::publish_roll(ctx, access, &mut poll, &body.read()?.roll_version)?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(polls::publish_roll(ctx, access, poll, &body.read()?.roll_version)?)
     })
 }
 
@@ -185,26 +170,13 @@ fn announce_meeting(
     path: PathParams<PollPath>,
     body: Body<Announcement>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
         let Announcement { opens, closes, keep_roll, override_reason, override_reasons } =
             body.read()?;
-        let meeting = Meeting {
-            opens: parse_time_field("opens", &opens)?,
-            closes: parse_time_field("closes", &closes)?,
-        };
+        let meeting = parse_meeting(&opens, &closes)?;
 
-        polls::announce(
-            ctx,
-            access,
-            &mut poll,
-            meeting,
-            keep_roll.as_ref(),
-            merge_reasons(override_reason, override_reasons),
-        )?;
-        poll_reply(200, &poll)
+        let reasons = merge_reasons(override_reason, override_reasons);
+        Ok(polls::announce(ctx, access, poll, meeting, keep_roll.as_ref(), reasons)?)
     })
 }
 
@@ -219,11 +191,8 @@ fn open_nomination(
     path: PathParams<PollPath>,
     body: Body<AdvanceBody>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::open_nomination(ctx, access, &mut poll, body.read()?.into())?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(polls::open_nomination(ctx, access, poll, body.read()?.into())?)
     })
 }
 
@@ -246,11 +215,8 @@ fn open_voting(
     path: PathParams<PollPath>,
     body: Body<AdvanceBody>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        schedule::open_voting(ctx, access, &mut poll, body.read()?.into())?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(schedule::open_voting(ctx, access, poll, body.read()?.into())?)
     })
 }
 
@@ -262,18 +228,14 @@ fn open_voting(
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "The poll", Poll, headers("ETag"))]
 fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
         let GoBackBody { to, reason } = body.read()?;
         let target_phase = match to {
             EarlierState::Draft => Phase::Draft,
             EarlierState::RollPublished => Phase::RollPublished,
             EarlierState::Nominating => Phase::Nominating,
         };
-        polls::go_back(ctx, access, &mut poll, target_phase, &reason)?;
-        poll_reply(200, &poll)
+        Ok(polls::go_back(ctx, access, poll, target_phase, &reason)?)
     })
 }
 
@@ -289,11 +251,8 @@ fn cancel_poll(
     path: PathParams<PollPath>,
     body: Body<Cancellation>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::cancel(ctx, access, &mut poll, &body.read()?.reason)?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(polls::cancel(ctx, access, poll, &body.read()?.reason)?)
     })
 }
 
@@ -305,11 +264,8 @@ fn cancel_poll(
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Published", Poll, headers("ETag"))]
 fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(NO_BODY, move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::publish_result(ctx, access, &mut poll, None)?;
-        poll_reply(200, &poll)
+    change_poll(call, path, NO_BODY, move |ctx, access, poll| {
+        Ok(polls::publish_result(ctx, access, poll, None)?)
     })
 }
 
@@ -325,11 +281,8 @@ fn publish_result_before_answers(
     path: PathParams<PollPath>,
     body: Body<EarlyResultBody>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::publish_result(ctx, access, &mut poll, Some(&body.read()?.reason))?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(polls::publish_result(ctx, access, poll, Some(&body.read()?.reason))?)
     })
 }
 
@@ -346,11 +299,8 @@ fn make_final(
     path: PathParams<PollPath>,
     body: Body<AdvanceBody>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        finality::make_final(ctx, access, &mut poll, body.read()?.into())?;
-        poll_reply(200, &poll)
+    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+        Ok(finality::make_final(ctx, access, poll, body.read()?.into())?)
     })
 }
 
@@ -362,10 +312,7 @@ fn make_final(
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Filed", Poll, headers("ETag"))]
 fn file_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(NO_BODY, move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
-        filing::record_filing(ctx, access, &mut poll)?;
-        poll_reply(200, &poll)
+    change_poll(call, path, NO_BODY, move |ctx, access, poll| {
+        Ok(filing::record_filing(ctx, access, poll)?)
     })
 }

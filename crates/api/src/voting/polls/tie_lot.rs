@@ -88,10 +88,8 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let (source, seed_from) = body.read()?.parse()?;
-        reply::json(
-            201,
-            &TieLot::from(ties::announce_lot(ctx, access, &path.poll, &source, seed_from)?),
-        )
+        let view = TieLot::from(ties::announce_lot(ctx, access, &path.poll, &source, seed_from)?);
+        reply::json(201, &view)
     })
 }
 

@@ -1,9 +1,7 @@
 //! A poll's timeline, with its current state, next step, blockers and deadlines.
 
 use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
-use yepiao_flows::voting::convening::polls::{
-    self, AnnouncementDay, CalendarPlan, Milestone, Poll,
-};
+use yepiao_flows::voting::convening::polls::{self, AnnouncementDay, Milestone, Poll};
 use yepiao_flows::voting::guidance::obligations::UpcomingStep;
 use yepiao_flows::voting::guidance::timeline::{self, Timeline};
 use yepiao_flows::voting::results::repeat::{self, Repeat};
@@ -227,7 +225,7 @@ fn show_next_steps(
             name: milestone.phase.names().into(),
             reached_at: milestone.reached_at.map(to_rfc3339),
         };
-        let milestones = milestones.into_iter().map(to_view).collect();
+        let stops = milestones.into_iter().map(to_view).collect();
 
         let voting = voting.map(|voting| VotingProgress {
             took_part: voting.turnout.took_part.into(),
@@ -245,47 +243,37 @@ fn show_next_steps(
             shared: count.submitted.len(),
         });
 
-        let next = next.map(|next| NextStep::new(&poll, next));
-        let CalendarPlan { stages, voting: proposed } = plan;
-        let plan = PlanStage::list(&stages);
-        let proposed_voting = proposed.map(|period| ProposedVoting {
+        let proposed_voting = plan.voting.map(|period| ProposedVoting {
             opens: to_rfc3339(Timestamp::from_millis(period.opens)),
             closes: to_rfc3339(Timestamp::from_millis(period.closes)),
         });
 
-        let warnings = warnings.into_iter().map(StepWarning::from).collect();
-
-        let state = poll.phase();
-        let stops = milestones;
         let extension_ends = timeline::list_extension_ends(&poll)
             .into_iter()
             .map(|end| to_rfc3339(end).to_string())
             .collect();
-        let start_delayed = poll.is_start_delayed(ctx.now);
         let (can_repeat, repeated_by) = match repeat::find_repeat(ctx, &poll)? {
             Repeat::Impossible => (false, None),
             Repeat::Possible => (true, None),
             Repeat::Begun(id) => (false, Some(id)),
         };
 
-        reply::json(
-            200,
-            &PollTimeline {
-                state,
-                stops,
-                next,
-                calls,
-                voting,
-                counting,
-                plan,
-                proposed_voting,
-                extension_ends,
-                start_delayed,
-                expected_start: poll.find_expected_start(ctx.now).map(|day| day.to_string()),
-                can_repeat,
-                repeated_by: repeated_by.map(String::from),
-                warnings,
-            },
-        )
+        let view = PollTimeline {
+            state: poll.phase(),
+            stops,
+            next: next.map(|next| NextStep::new(&poll, next)),
+            calls,
+            voting,
+            counting,
+            plan: PlanStage::list(&plan.stages),
+            proposed_voting,
+            extension_ends,
+            start_delayed: poll.is_start_delayed(ctx.now),
+            expected_start: poll.find_expected_start(ctx.now).map(|day| day.to_string()),
+            can_repeat,
+            repeated_by: repeated_by.map(String::from),
+            warnings: warnings.into_iter().map(StepWarning::from).collect(),
+        };
+        reply::json(200, &view)
     })
 }
