@@ -206,6 +206,10 @@ impl CommunityAccess {
             .is_none_or(|buildings| buildings.iter().any(|name| name == building))
     }
 
+    pub(crate) fn check_building(&self, building: &str) -> Result<(), Refusal> {
+        if self.may_work_in(building) { Ok(()) } else { Err(Refusal::OtherBuilding) }
+    }
+
     /// The role under which the caller changes a poll's state: their highest role, or operator if
     /// they have none.
     pub(crate) fn actor(&self) -> Actor {

@@ -321,14 +321,8 @@ fn strike_candidate(
             return Err(Refusal::Field { field: "name", reason: FieldError::Unknown }.into());
         }
 
-        polls::remove_candidate_by_chair(
-            ctx,
-            access,
-            &poll,
-            path.candidate,
-            cause,
-            reason.as_deref(),
-        )?;
+        let reason = reason.as_deref();
+        polls::remove_candidate_by_chair(ctx, access, &poll, path.candidate, cause, reason)?;
         poll_reply(200, &polls::load(ctx, access, &path.poll)?)
     })
 }

@@ -9,7 +9,9 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
 
 use crate::voting::nominations::form::{DraftNominationForm, NominationForm};
-use crate::voting::nominations::{CreatedNomination, NominationPath, nomination_reply};
+use crate::voting::nominations::{
+    CreatedNomination, NominationPath, change_nomination, nomination_reply,
+};
 
 /// The origin of a nomination.
 #[derive(Deserialize, ToSchema)]
@@ -121,20 +123,9 @@ fn record_identity(
     path: PathParams<NominationPath>,
     body: Body<IdentityCheck>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-
-        let version = version?;
+    change_nomination(call, path, body.raw_bytes(), move |ctx, access, target| {
         let form = body.read()?.form.map(Into::into);
-        nomination_reply(nominations::record_id_check(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version,
-            form.as_ref(),
-        )?)
+        Ok(nominations::record_id_check(ctx, access, target, form.as_ref())?)
     })
 }
 
@@ -155,27 +146,15 @@ async fn record_photo(
     let version = call
         .query_value(move |ctx, access| {
             let version = version?;
-            nominations::check_unchanged(
-                ctx,
-                access,
-                &path_copy.poll,
-                &path_copy.nomination,
-                version,
-            )?;
+            nominations::check_unchanged(ctx, access, path_copy.to_target(version))?;
             Ok(version)
         })
         .await?;
 
     let upload = call.receive_upload(payload, Kind::Nomination).await?;
     call.write(NO_BODY, move |ctx, access| {
-        nomination_reply(nominations::replace_photo(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version,
-            &upload,
-        )?)
+        let target = path.to_target(version);
+        nomination_reply(nominations::replace_photo(ctx, access, target, &upload)?)
     })
     .await
 }
@@ -188,15 +167,7 @@ async fn record_photo(
 #[header("If-Match", "The last version you read, in quotation marks")]
 #[responds(200, "The nomination", super::Nomination, headers("ETag"))]
 fn record_withdrawal(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        nomination_reply(nominations::record_paper_withdrawal(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version?,
-        )?)
+    change_nomination(call, path, NO_BODY, move |ctx, access, target| {
+        Ok(nominations::record_paper_withdrawal(ctx, access, target)?)
     })
 }

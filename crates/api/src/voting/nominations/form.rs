@@ -122,13 +122,7 @@ impl From<NominationForm> for FormInput {
 
 impl From<DraftNominationForm> for FormInput {
     fn from(form: DraftNominationForm) -> Self {
-        let StatementAnswers {
-            serves_property_company,
-            owes_property_fee,
-            owes_maintenance_fund,
-            illegal_building,
-            dishonest_or_convicted,
-        } = form.statements;
+        let answers = form.statements;
         Self {
             sex: form.sex,
             birth: Birth { year: form.birth.year, month: form.birth.month },
@@ -138,11 +132,11 @@ impl From<DraftNominationForm> for FormInput {
             resume: form.resume,
             plans: form.plans,
             statements: Statements {
-                serves_property_company,
-                owes_property_fee,
-                owes_maintenance_fund,
-                illegal_building,
-                dishonest_or_convicted,
+                serves_property_company: answers.serves_property_company,
+                owes_property_fee: answers.owes_property_fee,
+                owes_maintenance_fund: answers.owes_maintenance_fund,
+                illegal_building: answers.illegal_building,
+                dishonest_or_convicted: answers.dishonest_or_convicted,
             },
             pledged: form.pledged,
             publishable: form.publishable,

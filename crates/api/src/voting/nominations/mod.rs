@@ -10,8 +10,11 @@ mod review;
 mod rulings;
 mod unchecked;
 
+use actix_web::web::Bytes;
+use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::voting::convening::nominations::{self, StoredNomination};
+use yepiao_flows::voting::convening::nominations::{self, StoredNomination, Target};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};
 
@@ -32,6 +35,12 @@ struct NominationPath {
     poll: PollId,
     /// The nomination's id.
     nomination: NominationId,
+}
+
+impl NominationPath {
+    const fn to_target(&self, version: i64) -> Target<'_> {
+        Target { poll: &self.poll, id: &self.nomination, version }
+    }
 }
 
 /// A nomination. It has no personal data unless the list is requested with names.
@@ -95,4 +104,20 @@ impl From<nominations::NominationCredentials> for CreatedNomination {
 fn nomination_reply(stored: StoredNomination) -> Result<Reply> {
     let version = stored.row.version;
     Ok(reply::with_version(reply::json(200, &Nomination::from(stored.row))?, version))
+}
+
+/// Changes the nomination at the version in `If-Match`, and responds with the changed nomination.
+fn change_nomination(
+    call: StaffCall,
+    path: PathParams<NominationPath>,
+    body: Bytes,
+    change: impl Fn(&mut Context<'_>, &CommunityAccess, Target<'_>) -> Result<StoredNomination>
+    + Send
+    + 'static,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        nomination_reply(change(ctx, access, path.to_target(version?))?)
+    })
 }

@@ -16,7 +16,7 @@ use yepiao_store::voting::nomination::Nomination as Row;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list_as};
 use crate::voting::nominations::form::SubmittedForm;
-use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
+use crate::voting::nominations::{Nomination, NominationPath, change_nomination};
 
 /// Path parameters of a nomination's photo.
 #[path_params]
@@ -433,22 +433,11 @@ fn review_nomination(
     path: PathParams<NominationPath>,
     body: Body<NewReview>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let version = version?;
-
+    change_nomination(call, path, body.raw_bytes(), move |ctx, access, target| {
         let NewReview { verdict, reasons, note, saw_document } = body.read()?;
         let accepts = verdict == NewVerdict::Accept;
         let review = ReviewInput { accepts, reasons: &reasons, note: &note, saw_document };
-        nomination_reply(nominations::review(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version,
-            review,
-        )?)
+        Ok(nominations::review(ctx, access, target, review)?)
     })
 }
 
@@ -461,15 +450,7 @@ fn review_nomination(
 #[header("If-Match", "The last version you read, in quotation marks")]
 #[responds(200, "The reopened nomination", Nomination, headers("ETag"))]
 fn reopen_review(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        nomination_reply(nominations::reset_reviews(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version?,
-        )?)
+    change_nomination(call, path, NO_BODY, move |ctx, access, target| {
+        Ok(nominations::reset_reviews(ctx, access, target)?)
     })
 }

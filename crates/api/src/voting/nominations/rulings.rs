@@ -2,11 +2,10 @@
 
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::convening::nominations::{self, RemovalCause};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
 
-use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
+use crate::voting::nominations::{Nomination, NominationPath, change_nomination};
 
 /// A request to remove a nominee.
 #[request]
@@ -45,20 +44,9 @@ fn remove_nominee(
     path: PathParams<NominationPath>,
     body: Body<NewNomineeRemoval>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let version = version?;
-
+    change_nomination(call, path, body.raw_bytes(), move |ctx, access, target| {
         let NewNomineeRemoval { cause } = body.read()?;
-        nomination_reply(nominations::remove_nominee(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version,
-            cause,
-        )?)
+        Ok(nominations::remove_nominee(ctx, access, target, cause)?)
     })
 }
 
@@ -75,21 +63,9 @@ fn match_nominee(
     path: PathParams<NominationPath>,
     body: Body<NomineeMatch>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let version = version?;
-
+    change_nomination(call, path, body.raw_bytes(), move |ctx, access, target| {
         let NomineeMatch { unit, name } = body.read()?;
         let address: UnitAddress = unit.into();
-        nomination_reply(nominations::match_nominee(
-            ctx,
-            access,
-            &path.poll,
-            &path.nomination,
-            version,
-            &address,
-            name.as_str(),
-        )?)
+        Ok(nominations::match_nominee(ctx, access, target, &address, name.as_str())?)
     })
 }

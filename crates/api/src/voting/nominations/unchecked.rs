@@ -5,7 +5,6 @@ use yepiao_election::language::Text;
 use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::voting::convening::nominations::{self, FormState, ListedForm, SentForm};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::limits::Submission;
@@ -13,7 +12,9 @@ use yepiao_server::views::rolls::{Address, Unit};
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 use crate::voting::nominations::form::NominationForm;
-use crate::voting::nominations::{CreatedNomination, Nomination, NominationPath, nomination_reply};
+use crate::voting::nominations::{
+    CreatedNomination, Nomination, NominationPath, change_nomination,
+};
 
 /// A self-nomination without proof of identity.
 #[request]
@@ -175,14 +176,8 @@ fn dismiss_form(
     path: PathParams<NominationPath>,
     body: Body<FormDismissal>,
 ) -> PendingAnswer {
-    let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let version = version?;
-
+    change_nomination(call, path, body.raw_bytes(), move |ctx, access, target| {
         let FormDismissal { reason } = body.read()?;
-        let stored =
-            nominations::dismiss_form(ctx, access, &path.poll, &path.nomination, version, &reason)?;
-        nomination_reply(stored)
+        Ok(nominations::dismiss_form(ctx, access, target, &reason)?)
     })
 }

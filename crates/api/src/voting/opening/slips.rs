@@ -3,16 +3,13 @@
 use actix_web::HttpResponse;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::beginning;
-use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::accounts::communities;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::fields;
 use yepiao_flows::voting::balloting::opening::slips::{self, VoidReason};
 use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::opening::{remote, slip_origins};
-use yepiao_flows::voting::convening::polls::{self, LockedPoll};
-use yepiao_flows::voting::convening::shares;
-use yepiao_flows::{Context, Error, Permission, Refusal, ResultExt as _};
+use yepiao_flows::voting::convening::{polls, shares};
+use yepiao_flows::{Error, Permission, Refusal, ResultExt as _};
 use yepiao_server::http::reply;
 use yepiao_server::prelude::{path_params, request, response, route};
 use yepiao_server::render::print::frame::Frame;
@@ -22,8 +19,8 @@ use yepiao_server::render::qr;
 use yepiao_server::views::Message;
 use yepiao_server::views::voters::VoterQuery;
 use yepiao_server::{
-    Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
-    Router, StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
+    add_routes,
 };
 use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
@@ -181,13 +178,10 @@ async fn print_sheet(
             boxes = if boxes.is_empty() { poll_contact.boxes.clone() } else { boxes };
         }
 
-        let printed_slips = slips::load_for_printing(
-            ctx,
-            access,
-            &poll,
-            &VoterFilter { building, stair, number, numbers: numbers.into_iter().collect() },
-            service.web_origin(),
-        )?;
+        let filter =
+            VoterFilter { building, stair, number, numbers: numbers.into_iter().collect() };
+        let printed_slips =
+            slips::load_for_printing(ctx, access, &poll, &filter, service.web_origin())?;
         let community = communities::get(ctx, access)?;
         let share_table = shares::find_table(ctx, &poll)?;
 
@@ -220,23 +214,16 @@ async fn print_sheet(
             poll.find_expected_start(ctx.now)
                 .map(|day| format!("预计{}月{}日", day.month(), day.day()))
         });
-        let until = polls::format_voting_end(&poll).unwrap_or_default();
-
-        let title = poll.title_with_scope();
-        let community = community.name;
-        let host = service.host();
-        let letterhead = Frame::for_poll(ctx, &service, &poll)?.letterhead;
-        let is_paper_only = !poll.rules.rules().takes_electronic_votes();
         let header = Header {
-            title,
-            community,
-            host,
-            letterhead,
+            title: poll.title_with_scope(),
+            community: community.name,
+            host: service.host(),
+            letterhead: Frame::for_poll(ctx, &service, &poll)?.letterhead,
             size,
-            is_paper_only,
+            is_paper_only: !poll.rules.rules().takes_electronic_votes(),
             lacks_sms: !ctx.sms.is_available(),
             from,
-            until,
+            until: polls::format_voting_end(&poll).unwrap_or_default(),
             boxes,
             contact,
             hours,
@@ -272,9 +259,10 @@ fn reissue_slip(
     body: Body<NewSlip>,
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
-        change_slip(ctx, access, &path, &body, |ctx, access, poll, reason| {
-            slips::reissue_slip(ctx, access, poll, path.number, reason).map(drop)
-        })
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        slips::reissue_slip(ctx, access, &poll, path.number, body.read()?.because)?;
+        Ok(reply::no_content())
     })
 }
 
@@ -306,24 +294,11 @@ fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
 #[responds(204, "Voided")]
 fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
-        change_slip(ctx, access, &path, &body, |ctx, access, poll, reason| {
-            slips::void(ctx, access, poll, path.number, reason)
-        })
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        slips::void(ctx, access, &poll, path.number, body.read()?.because)?;
+        Ok(reply::no_content())
     })
-}
-
-/// Locks the poll, and runs `f` to replace or void a slip.
-fn change_slip(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    path: &VoterPath,
-    body: &Body<NewSlip>,
-    f: impl FnOnce(&mut Context<'_>, &CommunityAccess, &LockedPoll, VoidReason) -> Result<(), Error>,
-) -> Result<Reply> {
-    polls::load(ctx, access, &path.poll)?;
-    let poll = polls::lock(ctx, access, &path.poll)?;
-    f(ctx, access, &poll, body.read()?.because)?;
-    Ok(reply::no_content())
 }
 
 /// Get the QR code of a voter's slip as PNG.
@@ -345,7 +320,7 @@ async fn download_qr_code(call: StaffCall, path: PathParams<VoterPath>) -> Answe
 
         let link =
             Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));
-        Ok::<_, HandlerError>(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
+        Ok(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
     });
 
     let png = png.await?;

@@ -3,7 +3,7 @@
 use yepiao_flows::voting::balloting::paper::disputes::{self, Dispute, Stage};
 use yepiao_flows::voting::balloting::paper::doubles::{self, Double};
 use yepiao_flows::voting::balloting::paper::rejections::{self, Rejection, Standing};
-use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, pending};
+use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, closing, pending};
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
@@ -22,6 +22,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// The envelopes that need a second look.
 #[response]
+#[derive(Default)]
 struct EnvelopeReview {
     rejected: Vec<RejectedEnvelope>,
     doubles: Vec<DoubleReturn>,
@@ -206,21 +207,19 @@ fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingA
         let poll = polls::load(ctx, access, &path.poll)?;
         let account = &access.caller().account;
 
-        let pending =
-            pending::list(ctx, access, &poll)?.into_iter().map(FoundEnvelope::from).collect();
-        let mut review = EnvelopeReview {
-            rejected: Vec::new(),
-            doubles: Vec::new(),
-            disputed: Vec::new(),
-            pending,
-        };
-        for rejection in rejections::list(ctx, access, &poll)? {
+        let mut review = EnvelopeReview::default();
+        if !closing::is_review_open(ctx, access, &poll)? {
+            return reply::json(200, &review);
+        }
+
+        review.pending = pending::list(ctx, &poll)?.into_iter().map(FoundEnvelope::from).collect();
+        for rejection in rejections::list(ctx, &poll)? {
             review.rejected.push(RejectedEnvelope::new(rejection, account));
         }
-        for double in doubles::list(ctx, access, &poll)? {
+        for double in doubles::list(ctx, &poll)? {
             review.doubles.push(DoubleReturn::load(ctx, &poll, double, account)?);
         }
-        for dispute in disputes::list(ctx, access, &poll)? {
+        for dispute in disputes::list(ctx, &poll)? {
             review.disputed.extend(DisputedEnvelope::load(ctx, &poll, dispute, account)?);
         }
         reply::json(200, &review)

@@ -42,16 +42,6 @@ pub struct FlatPollStatus {
     pub papers: Option<Vec<PaperSummary>>,
 }
 
-/// Finds the voter who owns a unit in the given roll version.
-fn find_voter(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    version: &RollId,
-    unit: &UnitAddress,
-) -> Result<Option<MaskedVoter>> {
-    Ok(rolls::version::load_masked_roll(ctx, access.community(), version)?.find(unit, 0, 1).pop())
-}
-
 /// Returns the overview of the flat with this address. Any address format is accepted: `3-2-501`,
 /// `3栋2单元501`.
 pub fn load_overview(
@@ -62,7 +52,8 @@ pub fn load_overview(
     let unit = units::find_by_address(ctx, access, address)?;
     let address = unit.unit.clone();
     let latest_roll = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
-    let current_voter = find_voter(ctx, access, &latest_roll.id, &address)?;
+    let masked_roll = rolls::version::load_masked_roll(ctx, access.community(), &latest_roll.id)?;
+    let current_voter = masked_roll.find(&address, 0, 1).pop();
 
     let mut poll_statuses = Vec::new();
     if access.has_permission(Permission::SeeTurnout) {

@@ -105,13 +105,8 @@ pub fn upload(
         Err(Error::Refused(Refusal::FilesFull)) => return Err(Refusal::AnnexesFull.into()),
         saved => saved?,
     };
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::AnnexUploaded,
-        &file.id,
-        &[("digest", digest.into())],
-    )?;
+    let details = [("digest", digest.into())];
+    audit::record_in_community(ctx, access, Action::AnnexUploaded, &file.id, &details)?;
     Ok(file)
 }
 

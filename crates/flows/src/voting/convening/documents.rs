@@ -31,12 +31,9 @@ pub fn list_all(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<
 /// Maps the id of each of a poll's files to the name of its uploader. The names come from the audit
 /// log, which cannot be edited.
 pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<FileId, String>> {
-    let entries = audit_rows::list_actions_on(
-        ctx.conn,
-        &poll.row.community_id,
-        Action::DocumentAdded.as_str(),
-        &poll.row.id,
-    )?;
+    let action = Action::DocumentAdded.as_str();
+    let entries =
+        audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, action, &poll.row.id)?;
     let accounts: Vec<&AccountId> =
         entries.iter().filter_map(|entry| entry.account_id.as_ref()).collect();
     let names: HashMap<AccountId, String> =
@@ -67,10 +64,8 @@ pub(crate) fn list_folders_with_files<'f>(
         return Ok(HashSet::new());
     }
 
-    let filled = duty::list_filled_folders(
-        ctx.conn,
-        &by_owner.keys().map(String::as_str).collect::<Vec<_>>(),
-    )?;
+    let owners = by_owner.keys().map(String::as_str).collect::<Vec<_>>();
+    let filled = duty::list_filled_folders(ctx.conn, &owners)?;
     Ok(filled.iter().filter_map(|owner| by_owner.get(owner).copied()).collect())
 }
 

@@ -82,14 +82,8 @@ fn add_as<T: MemoContent>(
         recorded_at: ctx.now,
     };
     memo::add(ctx.conn, &row)?;
-    audit::record(
-        ctx,
-        &poll.row.community_id,
-        Some(author),
-        T::ACTION,
-        &poll.row.id,
-        &[("memo", row.id.as_str().into())],
-    )
+    let details = [("memo", row.id.as_str().into())];
+    audit::record(ctx, &poll.row.community_id, Some(author), T::ACTION, &poll.row.id, &details)
 }
 
 /// Loads several polls' memos of one kind in a single query. Returns (poll id, memo id, content)

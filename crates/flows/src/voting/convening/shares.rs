@@ -117,10 +117,8 @@ pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<Share
     let cache_key = format!("{version} {:?} {costs:?}", poll.scope);
     let build = || -> Result<ShareTable> {
         let _slot = ROLL_LOADS.wait();
-        Ok(ShareTable::new(
-            &rolls::load_part(ctx, &poll.row.community_id, &version, &poll.scope)?,
-            costs.clone(),
-        ))
+        let roll = rolls::load_part(ctx, &poll.row.community_id, &version, &poll.scope)?;
+        Ok(ShareTable::new(&roll, costs.clone()))
     };
     cache.get_or_load(&cache_key, build).map(Some)
 }

@@ -19,7 +19,7 @@ use crate::owners::rolls;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::closing;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::{self, Poll, RollFaults, RollOutline, notice_posted_since};
+use crate::voting::convening::polls::{self, Poll, RollFaults, RollOutline};
 use crate::voting::reports::notices::{self, RequiredNotice};
 use crate::voting::results::counting::{self, Progress};
 use crate::voting::results::rulings;
@@ -330,8 +330,7 @@ pub(crate) fn try_opening(
         return Ok(try_unprepared_opening(poll, &preparations, ctx.now));
     };
 
-    let notice_since = notice_posted_since(poll).map(Timestamp::as_millis);
-    let action = Action::Open { opening: Some(opening::summary(&opening)?), notice_since };
+    let action = poll.build_opening(Some(opening::summary(&opening)?));
     Ok(build_step_at(actor, poll.clamp_time(ctx.now), poll, action))
 }
 
@@ -356,8 +355,7 @@ pub(crate) fn try_unprepared_opening(
         (has_keys == Some(false)).then_some(Refusal::TrusteesMissing),
     ];
 
-    let notice_since = notice_posted_since(poll).map(Timestamp::as_millis);
-    let action = Action::Open { opening: None, notice_since };
+    let action = poll.build_opening(None);
     let next = build_step_at(Actor::Schedule, poll.clamp_time(now), poll, action);
     UpcomingStep { missing: missing.into_iter().flatten().collect(), ..next }
 }

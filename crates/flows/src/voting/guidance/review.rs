@@ -53,6 +53,10 @@ impl Concern {
     const fn for_step(step: WarnedStep, finding: Finding) -> Self {
         Self { finding, step: Some(step), due: None, is_overdue: false }
     }
+
+    fn list(step: WarnedStep, findings: impl IntoIterator<Item = Finding>) -> Vec<Self> {
+        findings.into_iter().map(|finding| Self::for_step(step, finding)).collect()
+    }
 }
 
 /// Inputs for the review other than the poll itself.
@@ -123,10 +127,9 @@ pub(super) fn list_concerns(
     if lacks_https && !poll.is_paper_only() && poll.phase() == Phase::Announced {
         let lacks_credentials = opening::voters::find_frozen_list(ctx, &poll.row.id)?
             .is_none_or(|frozen| frozen.no_credential_count > 0);
-        concerns.extend(
-            lacks_credentials
-                .then_some(Concern::for_step(WarnedStep::FreezeVoters, Finding::NoHttps)),
-        );
+        if lacks_credentials {
+            concerns.push(Concern::for_step(WarnedStep::FreezeVoters, Finding::NoHttps));
+        }
     }
     Ok(concerns)
 }
@@ -183,15 +186,11 @@ fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Conce
 
     // Without electronic ballots, a sole trustee has no choices to decrypt.
     let is_enough = has_spare_trustee || (count == 1 && poll.is_paper_only());
-    let findings = [
-        (!is_enough).then_some(finding),
-        (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates)),
-    ];
-    Ok(findings
-        .into_iter()
-        .flatten()
-        .map(|finding| Concern::for_step(WarnedStep::PrepareOpening, finding))
-        .collect())
+    let mut findings = Vec::from_iter((!is_enough).then_some(finding));
+    if !candidates.is_empty() {
+        findings.push(Finding::CandidateTrustees(candidates));
+    }
+    Ok(Concern::list(WarnedStep::PrepareOpening, findings))
 }
 
 /// Warns if owners could not tell this poll from another one. Applies only while the title can
@@ -270,10 +269,7 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
         return Ok(Vec::new());
     }
 
-    let mut concerns: Vec<_> = list_text_findings(poll)
-        .into_iter()
-        .map(|finding| Concern::for_step(WarnedStep::Announce, finding))
-        .collect();
+    let mut concerns = Concern::list(WarnedStep::Announce, list_text_findings(poll));
 
     let (step, candidates) = match poll.phase() {
         Phase::Nominating => {
@@ -284,10 +280,9 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
             poll.election().map_or_default(|election| election.candidates.clone()),
         ),
     };
-    concerns.extend(
-        notices::find_outdated_seats(ctx, poll)?
-            .map(|seats| Concern::for_step(step, Finding::SeatsChanged(seats))),
-    );
+    if let Some(seats) = notices::find_outdated_seats(ctx, poll)? {
+        concerns.push(Concern::for_step(step, Finding::SeatsChanged(seats)));
+    }
 
     let mut seen = BTreeSet::new();
     let duplicate_names: BTreeSet<String> = candidates
@@ -295,16 +290,12 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
         .map(|candidate| candidate.name)
         .filter(|name| !seen.insert(name.clone()))
         .collect();
-    concerns.extend(
-        (!duplicate_names.is_empty())
-            .then(|| Concern::for_step(step, Finding::Namesakes(Vec::from_iter(duplicate_names)))),
-    );
+    if !duplicate_names.is_empty() {
+        concerns.push(Concern::for_step(step, Finding::Namesakes(Vec::from_iter(duplicate_names))));
+    }
 
-    concerns.extend(
-        poll.warnings()
-            .into_iter()
-            .map(|warning| Concern::for_step(WarnedStep::Announce, Finding::Candidates(warning))),
-    );
+    let warnings = poll.warnings().into_iter().map(Finding::Candidates);
+    concerns.extend(Concern::list(WarnedStep::Announce, warnings));
     Ok(concerns)
 }
 
@@ -377,10 +368,7 @@ pub(crate) fn find_date_concerns(
     let nomination = nomination.map(|until| {
         Concern::for_step(WarnedStep::PublishCandidates, Finding::NominationRuns(until))
     });
-    Ok(nomination
-        .into_iter()
-        .chain(findings.into_iter().map(|finding| Concern::for_step(WarnedStep::Announce, finding)))
-        .collect())
+    Ok(nomination.into_iter().chain(Concern::list(WarnedStep::Announce, findings)).collect())
 }
 
 /// The last day for posting the meeting's notice, so that voting begins on time. `None` before the

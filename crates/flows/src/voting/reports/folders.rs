@@ -51,7 +51,7 @@ pub fn check_access(
         require_permission(Permission::SeeMandates, Permission::HandOverPapers)?;
         let mandate = mandates::load(ctx, access, poll, &MandateId::new(id))?;
         if operation != Operation::View {
-            mandates::check_appointed(ctx, access, poll)?;
+            paper::check_carrier(ctx, access, poll)?;
         }
 
         // An assisted voter can vote before the mandate's form is scanned, so the folder stays
@@ -65,7 +65,7 @@ pub fn check_access(
             Operation::Remove => false,
         };
         if !is_for_filing {
-            hand_out_lists::check_carrier(ctx, access, poll)?;
+            paper::check_carrier(ctx, access, poll)?;
         }
         hand_out_lists::check_folder(ctx, access, poll, folder)?;
 
@@ -167,11 +167,6 @@ pub fn remove(
     check_access(ctx, access, poll, folder, operation)?;
 
     files::delete(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::DocumentRemoved,
-        &poll.row.id,
-        &[("folder", folder.into()), ("file", id.as_str().into())],
-    )
+    let details = [("folder", folder.into()), ("file", id.as_str().into())];
+    audit::record_in_community(ctx, access, Action::DocumentRemoved, &poll.row.id, &details)
 }

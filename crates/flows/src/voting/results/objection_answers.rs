@@ -57,11 +57,8 @@ pub(super) fn apply_answer(
     }
 
     let named_voters = column::to_json(VOTERS_COLUMN, &finding.voters)?;
-    objection::save_finding(
-        ctx.conn,
-        &row.id,
-        &FindingRow { named_voters, miscount: finding.miscount },
-    )?;
+    let finding_row = FindingRow { named_voters, miscount: finding.miscount };
+    objection::save_finding(ctx.conn, &row.id, &finding_row)?;
 
     let named = weigh(ctx, poll, &finding.voters)?;
     let disputed = answer.disputed.unwrap_or(named).at_least(admitted);

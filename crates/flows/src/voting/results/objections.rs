@@ -105,10 +105,8 @@ pub fn submit(
         .copied()
         .filter(|other| (*other == ObjectionTopic::Ballot) == (topic == ObjectionTopic::Ballot))
         .collect();
-    if !submitter.may_submit(
-        objection::count_unanswered(ctx.conn, &poll.row.id, &same_quota_topics)?,
-        MAX_UNANSWERED,
-    ) {
+    let unanswered = objection::count_unanswered(ctx.conn, &poll.row.id, &same_quota_topics)?;
+    if !submitter.may_submit(unanswered, MAX_UNANSWERED) {
         return Err(Refusal::TooManyObjections.into());
     }
 

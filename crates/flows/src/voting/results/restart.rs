@@ -6,7 +6,7 @@
 //! candidates are and when the voting is. The roll belongs to the community, so its newest version
 //! is used.
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll;
@@ -24,7 +24,7 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 /// new one is created from the first round. A poll that was counted can only be [repeated](repeat).
 pub fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &LockedPoll) -> Result<Poll> {
     if last.phase() != Phase::Cancelled {
-        let refusal = Refusal::Course(CourseRefusal::WrongPhase(last.phase()));
+        let refusal = last.wrong_phase();
         return repeat::begin(ctx, access, last)?.ok_or_else(|| refusal.into());
     }
     if let Some(tied) = last.revote_of() {

@@ -8,6 +8,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::owners::enrolment::{self, OpenedBallot};
 use yepiao_store::owners::{check_request, identity_check};
 use yepiao_store::voting::cast_session::CastSession;
+use yepiao_store::voting::voter;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles::{self, Role};
@@ -19,7 +20,7 @@ use crate::owners::identity_checks::{self, Check, NewCheck};
 use crate::owners::pass::{self, Owner};
 use crate::owners::remembered::MAX_OWNERS;
 use crate::owners::rolls::{self, version};
-use crate::voting::balloting::casting::factor::{confirm_session, load_voter};
+use crate::voting::balloting::casting::factor::confirm_session;
 use crate::voting::balloting::casting::holders::Household;
 use crate::voting::balloting::casting::session::{IdentifiedVoter, load_active_session};
 use crate::voting::balloting::casting::{CastingPoll, ballot_access};
@@ -173,9 +174,7 @@ pub(crate) fn find_owner(
     let unit = version::find_typed_unit(ctx, community, &identity.unit)?;
     let Some(unit) = unit else { return Ok(None) };
 
-    if !access.may_work_in(&unit.address.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    access.check_building(&unit.address.building)?;
     if unit.content.is_owner_unknown() {
         return Err(Refusal::OwnerUnknown.into());
     }
@@ -206,7 +205,7 @@ pub fn identify_voter(
     if !check_offer::accepts_checks(ctx, &poll)? {
         return Err(Refusal::ChecksNotOffered.into());
     }
-    let voter = load_voter(ctx, casting, &session)?;
+    let voter = voter::get(ctx.conn, casting.poll_id(), session.number)?;
     let household = Household::of_voter(ctx, &casting.community, &voter)?;
 
     let mut refusal = Refusal::CheckMissing;

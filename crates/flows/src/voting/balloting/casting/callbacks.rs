@@ -63,11 +63,8 @@ pub(super) fn add(ctx: &mut Context<'_>, row: &mut VoterRequest, callback: Callb
 }
 
 fn seal(ctx: &mut Context<'_>, row: &mut VoterRequest, callbacks: &[Callback]) -> Result<()> {
-    row.callbacks = Some(ctx.vault.seal_json(
-        ctx.rng,
-        StorageLocation(CALLBACKS_COLUMN, &row.id),
-        &callbacks,
-    )?);
+    let location = StorageLocation(CALLBACKS_COLUMN, &row.id);
+    row.callbacks = Some(ctx.vault.seal_json(ctx.rng, location, &callbacks)?);
     Ok(())
 }
 
@@ -92,13 +89,8 @@ pub fn load_and_log_access(
     id: &VoterRequestId,
 ) -> Result<Contacts> {
     let row = requests::load(ctx, access, &poll.row.id, id)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtCallbacks,
-        &poll.row.id,
-        &[("voter", row.number.into())],
-    )?;
+    let details = [("voter", row.number.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtCallbacks, &poll.row.id, &details)?;
 
     let callbacks = open(ctx, &row)?;
     let has_address = callbacks.iter().any(|callback| callback.address.is_some());

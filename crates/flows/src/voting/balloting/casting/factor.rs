@@ -32,12 +32,18 @@ pub(super) fn code_subject(poll: &CastingPoll, session: &CastSession) -> String 
     format!("{}|{}", poll.poll_id(), session.number)
 }
 
-pub(super) fn load_voter(
+/// Loads a session and its voter, if the rule set and the voter's situation allow this level.
+pub(super) fn load_for_level(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
-    session: &CastSession,
-) -> Result<Voter> {
-    Ok(voter::get(ctx.conn, poll.poll_id(), session.number)?)
+    secret: &str,
+    level: Identification,
+) -> Result<(CastSession, Voter)> {
+    check_level_allowed(&poll.rules, level)?;
+    let session = load_active_session(ctx, poll, secret)?;
+    let voter = voter::get(ctx.conn, poll.poll_id(), session.number)?;
+    holders::check_level_usable(ctx, &poll.community, &voter, level)?;
+    Ok((session, voter))
 }
 
 /// Sends a code to the phone number on the frozen voter list and returns the masked number:
@@ -48,11 +54,7 @@ pub fn send_code(
     poll: &CastingPoll,
     secret: &str,
 ) -> Result<(SentCode, String)> {
-    check_level_allowed(&poll.rules, Identification::Sms)?;
-    let session = load_active_session(ctx, poll, secret)?;
-    let voter = load_voter(ctx, poll, &session)?;
-    holders::check_level_usable(ctx, &poll.community, &voter, Identification::Sms)?;
-
+    let (session, voter) = load_for_level(ctx, poll, secret, Identification::Sms)?;
     let phone = opening::voters::phone(ctx, &voter)?.ok_or(Refusal::VoterHasNoPhone)?;
     let subject = code_subject(poll, &session);
     let scope = CodeScope { community: &poll.community, purpose: Purpose::Cast, subject: &subject };
@@ -80,10 +82,7 @@ pub fn confirm_code(
     challenge: &str,
     code: &str,
 ) -> Result<Result<IdentifiedVoter, Refusal>> {
-    check_level_allowed(&poll.rules, Identification::Sms)?;
-    let session = load_active_session(ctx, poll, secret)?;
-    let voter = load_voter(ctx, poll, &session)?;
-    holders::check_level_usable(ctx, &poll.community, &voter, Identification::Sms)?;
+    let (session, _) = load_for_level(ctx, poll, secret, Identification::Sms)?;
 
     let subject = code_subject(poll, &session);
     let scope = CodeScope { community: &poll.community, purpose: Purpose::Cast, subject: &subject };
@@ -107,10 +106,7 @@ pub fn confirm_id_digits(
     secret: &str,
     last_four: &str,
 ) -> Result<Result<IdentifiedVoter, Refusal>> {
-    check_level_allowed(&poll.rules, Identification::Digits)?;
-    let session = load_active_session(ctx, poll, secret)?;
-    let voter = load_voter(ctx, poll, &session)?;
-    holders::check_level_usable(ctx, &poll.community, &voter, Identification::Digits)?;
+    let (session, voter) = load_for_level(ctx, poll, secret, Identification::Digits)?;
 
     let key = ctx.vault.keyed_digest("cast_digits", &[&code_subject(poll, &session)]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, ID_DIGITS_LIMIT)? {

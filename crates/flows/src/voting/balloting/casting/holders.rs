@@ -329,6 +329,7 @@ impl ExpectedOwners {
     }
 
     /// Refuses if nobody is entitled to vote yet, because whoever has the slip may be a tenant.
+    /// Call this before issuing anything to a voter.
     pub(crate) fn check_known(&self) -> Result<(), Refusal> {
         if self.is_developer || !self.names.is_empty() {
             Ok(())
@@ -459,33 +460,6 @@ pub(crate) fn is_owner_known(
     voter: &Voter,
 ) -> Result<bool> {
     Ok(load_expected_owners(ctx, community, voter)?.check_known().is_ok())
-}
-
-/// Call this before issuing anything to a voter. See [`ExpectedOwners::check_known`].
-pub(crate) fn check_owner_known(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    voter: &Voter,
-) -> Result<()> {
-    Ok(load_expected_owners(ctx, community, voter)?.check_known()?)
-}
-
-/// Call this before accepting a ballot or envelope. See [`ExpectedOwners::check_may_vote`].
-pub(crate) fn check_may_vote(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    voter: &Voter,
-) -> Result<()> {
-    Ok(load_expected_owners(ctx, community, voter)?.check_may_vote()?)
-}
-
-/// See [`ExpectedOwners::describe_change`].
-pub(crate) fn describe_change(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    voter: &Voter,
-) -> Result<Option<Text<String>>> {
-    Ok(load_expected_owners(ctx, community, voter)?.describe_change())
 }
 
 /// Refuses an identification level that cannot be used for this voter.

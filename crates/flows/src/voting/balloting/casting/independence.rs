@@ -84,11 +84,7 @@ fn find_issuer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<AccountId>> 
 }
 
 pub(crate) fn is_impartial(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
-    match polls::check_person_has_no_conflict(ctx, poll, person) {
-        Ok(()) => Ok(true),
-        Err(Error::Refused(_) | Error::Explained(..)) => Ok(false),
-        Err(error) => Err(error),
-    }
+    Ok(polls::find_refusal(polls::check_person_has_no_conflict(ctx, poll, person))?.is_none())
 }
 
 /// Checks with the same key have the same person behind them.

@@ -110,7 +110,29 @@ impl Cached for CastingPoll {
 pub fn load(ctx: &mut Context<'_>, id: &PollId) -> Result<CastingPoll> {
     let (poll, community) = polls::load_public(ctx, id)?;
     check_opened(&poll)?;
-    build_casting_poll(ctx, &poll, community.id)
+
+    let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, &poll)?;
+    let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
+
+    let id = &poll.row.id;
+    let origin = &opening.origin;
+    let receipt_signer = log::note_signer(ctx, id, origin, log::Purpose::Receipt)?;
+    let checkpoint_signer = log::note_signer(ctx, id, origin, log::Purpose::Log)?;
+    let serial_secret = derive_serial_secret(ctx, id)?;
+
+    Ok(CastingPoll {
+        community: community.id,
+        poll: id.clone(),
+        opening,
+        election,
+        rules,
+        is_paper_only: poll.is_paper_only(),
+        area_credentials,
+        receipt_signer,
+        checkpoint_signer,
+        serial_secret,
+        shares: shares::find_public_table(ctx, &poll)?,
+    })
 }
 
 /// Loads a poll that is or was open, for its community's staff. Unlike [`load`], it skips the voter
@@ -134,33 +156,10 @@ fn check_opened(poll: &Poll) -> Result<()> {
     }
 }
 
-fn build_casting_poll(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    community: CommunityId,
-) -> Result<CastingPoll> {
-    let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, poll)?;
-    let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
-
-    let id = &poll.row.id;
-    let origin = &opening.origin;
-    let receipt_signer = log::note_signer(ctx, id, origin, log::Purpose::Receipt)?;
-    let checkpoint_signer = log::note_signer(ctx, id, origin, log::Purpose::Log)?;
-    let serial_secret = derive_serial_secret(ctx, id)?;
-
-    Ok(CastingPoll {
-        community,
-        poll: id.clone(),
-        opening,
-        election,
-        rules,
-        is_paper_only: poll.is_paper_only(),
-        area_credentials,
-        receipt_signer,
-        checkpoint_signer,
-        serial_secret,
-        shares: shares::find_public_table(ctx, poll)?,
-    })
+/// Refuses unless voting is in progress, and tells the voter why.
+pub(crate) fn check_voting_runs(poll: &Poll) -> Result<()> {
+    check_opened(poll)?;
+    if poll.phase() == Phase::Open { Ok(()) } else { Err(Refusal::VotingEnded.into()) }
 }
 
 /// Derives the secret used to hash a poll's serials, so that they cannot be guessed from the

@@ -17,10 +17,9 @@ use crate::accounts::audit::{self, Action};
 use crate::base::prelude::*;
 use crate::base::token;
 use crate::voting::balloting::casting::factor::{
-    check_level_allowed, code_subject, confirm_session, load_voter,
+    check_level_allowed, code_subject, confirm_session, load_for_level,
 };
-use crate::voting::balloting::casting::session::load_active_session;
-use crate::voting::balloting::casting::{CastingPoll, holders, id_digits};
+use crate::voting::balloting::casting::{CastingPoll, id_digits};
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::polls;
 
@@ -53,10 +52,7 @@ pub fn create_reference(
     poll: &CastingPoll,
     secret: &str,
 ) -> Result<SessionReference> {
-    check_level_allowed(&poll.rules, Identification::Official)?;
-    let session = load_active_session(ctx, poll, secret)?;
-    let voter = load_voter(ctx, poll, &session)?;
-    holders::check_level_usable(ctx, &poll.community, &voter, Identification::Official)?;
+    let (session, _) = load_for_level(ctx, poll, secret, Identification::Official)?;
 
     let key = ctx.vault.keyed_digest("cast_references", &[&code_subject(poll, &session)]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, REFERENCE_LIMIT)? {

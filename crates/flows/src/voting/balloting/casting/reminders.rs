@@ -6,7 +6,6 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::message::quiet::Purpose;
 use yepiao_store::accounts::community;
 use yepiao_store::voting::reminder;
@@ -122,9 +121,7 @@ pub fn remind_stair(
     building: String,
     stair: String,
 ) -> Result<StairReminder> {
-    if poll.phase() != Phase::Open {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
+    poll.check_is_in(Phase::Open)?;
     ctx.sms.check_sends_notices()?;
 
     let id = &poll.row.id;

@@ -37,7 +37,7 @@ use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::balloting::casting::factor::{self, ID_DIGITS_LIMIT};
-use crate::voting::balloting::casting::{holders, id_digits};
+use crate::voting::balloting::casting::{check_voting_runs, holders, id_digits};
 use crate::voting::balloting::opening::{slips, voters};
 use crate::voting::convening::polls::{self, Poll};
 
@@ -83,12 +83,7 @@ fn find(ctx: &mut Context<'_>, serial: &str) -> Result<SentSlip> {
     if slip.void_at.is_some() {
         return Err(Refusal::SlipVoid.into());
     }
-    match poll.phase() {
-        Phase::Open => {}
-        Phase::Cancelled => return Err(Refusal::PollCancelled.into()),
-        phase if phase < Phase::Open => return Err(Refusal::NotOpenYet.into()),
-        _ => return Err(Refusal::VotingEnded.into()),
-    }
+    check_voting_runs(&poll)?;
 
     factor::check_level_allowed(&poll.rules, Identification::Sms)?;
     let voter = voter::get(ctx.conn, &slip.poll_id, slip.number)?;
@@ -126,13 +121,10 @@ pub fn release(
 ) -> Result<Result<ReleasedCredential, Refusal>> {
     let sent_slip = find(ctx, serial)?;
     let extra_check = |ctx: &mut Context<'_>| check_last_four(ctx, &sent_slip, entry.last_four);
-    if let Err(refusal) = codes::check_with_condition(
-        ctx,
-        sent_slip.code_scope(),
-        entry.challenge,
-        entry.code,
-        extra_check,
-    )? {
+    let scope = sent_slip.code_scope();
+    if let Err(refusal) =
+        codes::check_with_condition(ctx, scope, entry.challenge, entry.code, extra_check)?
+    {
         return Ok(Err(refusal));
     }
 
@@ -147,14 +139,8 @@ pub fn release(
     release::add(ctx.conn, &row, ctx.now)?;
 
     let poll = sent_slip.poll.row.id;
-    audit::record(
-        ctx,
-        &sent_slip.community,
-        None,
-        Action::CredentialReleased,
-        &poll,
-        &[("voter", sent_slip.voter.number.into())],
-    )?;
+    let details = [("voter", sent_slip.voter.number.into())];
+    audit::record(ctx, &sent_slip.community, None, Action::CredentialReleased, &poll, &details)?;
     Ok(Ok(ReleasedCredential { poll, credential, release_token: secret }))
 }
 

@@ -254,12 +254,8 @@ pub fn list_own(
             let rows = voter_request::list_in_range(ctx.conn, &id, number, number)?;
             for row in pick_newest(&rows) {
                 let callback = callbacks::open(ctx, row)?.pop().filter(|_| row.is_remote);
-                let mut progress = load_progress(
-                    ctx,
-                    &poll,
-                    row,
-                    callback.map_or(row.wants.into(), |callback| callback.way),
-                )?;
+                let way = callback.map_or(row.wants.into(), |callback| callback.way);
+                let mut progress = load_progress(ctx, &poll, row, way)?;
 
                 // Unlike the holder of a ticket, the owner may know that the paper was handed over.
                 if row.wants == RequestKind::Paper && progress.state == RequestState::Closed {

@@ -355,7 +355,8 @@ pub(super) fn load(
 ) -> Result<VoterRequest> {
     let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
     let voter = voter::get(ctx.conn, poll, row.number)?;
-    if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
+    access.check_building(&voter.building)?;
+    Ok(row)
 }
 
 /// Marks a request as done, unless it is already closed.
@@ -371,11 +372,6 @@ pub fn mark_done(
     }
 
     end(ctx, access, poll, row.number, row.wants, Audience::Requester)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::RequestDone,
-        &poll.row.id,
-        &[("voter", row.number.into()), ("wants", row.wants.as_str().into())],
-    )
+    let details = [("voter", row.number.into()), ("wants", row.wants.as_str().into())];
+    audit::record_in_community(ctx, access, Action::RequestDone, &poll.row.id, &details)
 }

@@ -186,18 +186,15 @@ pub fn begin(
         Some(found) => (Some(found), Link::Slip),
         None => (enrolments::link::find_slip(ctx, poll.poll_id(), &serial)?, Link::Service),
     };
-    let (number, slip_id) = match found.ok_or(Refusal::SlipUnknown)? {
-        SlipLookup::Valid { number, slip } => (number, slip),
-        SlipLookup::Void { number } if owns_credential(ctx, poll, number, &credential)? => {
-            return Err(Refusal::SlipVoid.into());
-        }
-        SlipLookup::Void { .. } => return Err(Refusal::SlipUnknown.into()),
+    let (number, valid_slip) = match found.ok_or(Refusal::SlipUnknown)? {
+        SlipLookup::Valid { number, slip } => (number, Some(slip)),
+        SlipLookup::Void { number } => (number, None),
     };
-
-    let voter = load_voter(ctx, poll, number)?;
+    let voter = voter::get(ctx.conn, poll.poll_id(), number)?;
     if voter.point.as_deref() != Some(&credential) {
         return Err(Refusal::SlipUnknown.into());
     }
+    let slip_id = valid_slip.ok_or(Refusal::SlipVoid)?;
 
     let current_ballot = find_current_ballot(ctx, poll, &credential)?;
     let last_ballot = ballot::last_digest(ctx.conn, poll.poll_id(), &credential)?;
@@ -302,19 +299,6 @@ pub fn begin(
 
 fn derive_session_id(secret: &str) -> CastSessionId {
     CastSessionId::new(token::sha256_hex(secret))
-}
-
-fn load_voter(ctx: &mut Context<'_>, poll: &CastingPoll, number: i64) -> Result<Voter> {
-    Ok(voter::get(ctx.conn, poll.poll_id(), number)?)
-}
-
-fn owns_credential(
-    ctx: &mut Context<'_>,
-    poll: &CastingPoll,
-    number: i64,
-    credential: &str,
-) -> Result<bool> {
-    Ok(load_voter(ctx, poll, number)?.point.as_deref() == Some(credential))
 }
 
 pub(super) fn pairing_digest(ctx: &Context<'_>, session: &CastSessionId, pairing: &str) -> String {

@@ -42,14 +42,9 @@ pub fn void(
         return Err(Refusal::VotingEnded.into());
     }
 
-    let appended_leaf = writer.append(
-        ctx,
-        Entry::Void {
-            voided: ballot_index,
-            reason,
-            authority: poll.origin.convener.name_chair(&name),
-        },
-    )?;
+    let authority = poll.origin.convener.name_chair(&name);
+    let appended_leaf =
+        writer.append(ctx, Entry::Void { voided: ballot_index, reason, authority })?;
     writer.finish(ctx)?;
 
     // Notify the voter automatically while they can still vote again. Do not rely on the person who

@@ -96,12 +96,10 @@ fn find_voter(
     };
     let voter = voter::get(ctx.conn, poll, number)?;
 
-    if !access.may_work_in(&voter.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    access.check_building(&voter.building)?;
 
     independence::check_independent(ctx, &opened_poll, &witness, number)?;
-    holders::check_may_vote(ctx, access.community(), &voter)?;
+    holders::load_expected_owners(ctx, access.community(), &voter)?.check_may_vote()?;
     Ok(WitnessedVoter { voter, slip_id, witness })
 }
 

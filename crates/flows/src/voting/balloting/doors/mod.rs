@@ -187,10 +187,8 @@ fn load_households(
         group_by_voter(slip::list_in_range(ctx.conn, id, first.number, last.number)?, |row| {
             row.number
         });
-    let mut requests_by_voter = group_by_voter(
-        voter_request::list_in_range(ctx.conn, id, first.number, last.number)?,
-        |row| row.number,
-    );
+    let request_rows = voter_request::list_in_range(ctx.conn, id, first.number, last.number)?;
+    let mut requests_by_voter = group_by_voter(request_rows, |row| row.number);
 
     let to_household = |summary: SlipSummary| -> Result<Household> {
         let issued_slips = slips_by_voter.remove(&summary.number).unwrap_or_default();

@@ -32,13 +32,8 @@ pub fn set_rule(
 ) -> Result<()> {
     deliveries::check_delivery_phase(poll)?;
     visit::set_photo_rule(ctx.conn, &poll.row.id, rule)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::PhotoRuleSet,
-        &poll.row.id,
-        &[("rule", rule.as_str().into())],
-    )
+    let details = [("rule", rule.as_str().into())];
+    audit::record_in_community(ctx, access, Action::PhotoRuleSet, &poll.row.id, &details)
 }
 
 /// Encrypts a visit's photo and counts it against the community's storage quota.
@@ -50,11 +45,8 @@ pub(super) fn seal(
 ) -> Result<String> {
     room::check(ctx, community, photo.content().len(), Allowance::Staff)?;
     let sealed = ctx.vault.seal(ctx.rng, StorageLocation(PHOTO_COLUMN, visit), photo.content())?;
-    stored_bytes::add(
-        ctx.conn,
-        community,
-        i64::try_from(sealed.len().saturating_mul(3).div_euclid(4))?,
-    )?;
+    let size = i64::try_from(sealed.len().saturating_mul(3).div_euclid(4))?;
+    stored_bytes::add(ctx.conn, community, size)?;
     Ok(sealed)
 }
 
@@ -70,13 +62,8 @@ pub fn open(
         .ok_or(Error::NotFound)?;
     super::load(ctx, access, poll, row.number)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtDeliveries,
-        &poll.row.id,
-        &[("voter", row.number.into())],
-    )?;
+    let details = [("voter", row.number.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtDeliveries, &poll.row.id, &details)?;
     unseal(ctx, id)
 }
 

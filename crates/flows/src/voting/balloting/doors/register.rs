@@ -136,13 +136,8 @@ pub fn read(
     let names: HashMap<AccountId, String> =
         account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtDeliveries,
-        &poll.row.id,
-        &[("voters", households.len().into())],
-    )?;
+    let details = [("voters", households.len().into())];
+    audit::record_in_community(ctx, access, Action::LookedAtDeliveries, &poll.row.id, &details)?;
 
     let to_row = |household: Household| -> Result<RegisterRow> {
         let delivery = household.summary.delivery().map(|record| &record.row.id);

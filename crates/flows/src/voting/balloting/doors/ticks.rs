@@ -21,7 +21,6 @@ use crate::voting::balloting::doors::flats::{self, Flat};
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::balance::{self, BoxState};
 use crate::voting::balloting::paper::{closing, seals};
-use crate::voting::balloting::scales::Scales;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 
 text_enum! {
@@ -82,11 +81,7 @@ pub fn list_unmatched_flats(
 }
 
 /// The voters are not weighed, because one person could otherwise put a result in doubt.
-pub(crate) fn list_addenda(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    _: &mut Scales,
-) -> Result<Vec<Addendum>> {
+pub(crate) fn list_addenda(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Addendum>> {
     let count = u32::try_from(find_unmatched(ctx, &poll.row.id)?.len())?;
     Ok(Vec::from_iter((count > 0).then_some(Addendum::TicksUnmatched { count })))
 }
@@ -109,9 +104,7 @@ pub fn enter(
     if find_stage(ctx, poll)? != TickStage::Entering {
         return Err(Refusal::TicksClosed.into());
     }
-    if !access.may_work_in(&entry.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    access.check_building(&entry.building)?;
     polls::check_no_conflict(ctx, poll, &access.caller().account)?;
     Insight::of(ctx, access, poll)?.check_sees_details()?;
     let ticks = load_ticks(ctx, poll, &entry)?;

@@ -22,25 +22,19 @@ impl DeliveryNotices {
     /// Reads the poll's delivery notices and collects the flats that they list.
     pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<Self> {
         let mut flats = HashMap::<String, Option<Timestamp>>::new();
-        let mut after = String::new();
-        loop {
-            let page = notice_records::page(ctx, poll, &after, 100)?;
-            let Some(last) = page.last() else { return Ok(Self(flats)) };
-            after = last.row.id.to_string();
-
-            for notice in
-                page.iter().filter(|notice| notice.row.digest.is_some() && notice.is_delivery())
-            {
-                let since = notice_records::posting_summary(ctx, notice, ctx.now)?
-                    .and_then(|summary| summary.since)
-                    .map(Timestamp::from_millis);
-                for flat in notice.part_text(Part::Matter).split(['\n', '、', '，', '。', '：'])
-                {
-                    let posted_since = flats.entry(flat.trim().to_owned()).or_default();
-                    *posted_since = posted_since.or(since);
-                }
+        let notices = notice_records::page(ctx, poll, "", i64::MAX)?;
+        for notice in
+            notices.iter().filter(|notice| notice.row.digest.is_some() && notice.is_delivery())
+        {
+            let since = notice_records::posting_summary(ctx, notice, ctx.now)?
+                .and_then(|summary| summary.since)
+                .map(Timestamp::from_millis);
+            for flat in notice.part_text(Part::Matter).split(['\n', '、', '，', '。', '：']) {
+                let posted_since = flats.entry(flat.trim().to_owned()).or_default();
+                *posted_since = posted_since.or(since);
             }
         }
+        Ok(Self(flats))
     }
 
     /// Returns when a notice that lists this flat was posted at its last required location.

@@ -57,11 +57,8 @@ impl Recipient {
             room::check_disk(ctx, path.len())?;
         }
 
-        Ok(ctx.vault.seal_json(
-            ctx.rng,
-            StorageLocation(RECIPIENT_COLUMN, visit),
-            &Self { name, relation, ..self.clone() },
-        )?)
+        let location = StorageLocation(RECIPIENT_COLUMN, visit);
+        Ok(ctx.vault.seal_json(ctx.rng, location, &Self { name, relation, ..self.clone() })?)
     }
 
     pub(super) fn decrypt(ctx: &Context<'_>, visit: &Visit) -> Result<Self> {
@@ -118,11 +115,8 @@ impl VisitReport {
         let needs_next_visit = self.outcome == Outcome::ComeBack;
         let fault = |is_required| if is_required { FieldError::Empty } else { FieldError::Unknown };
         ensure(self.slip.is_some() == is_delivery, "slip", fault(is_delivery))?;
-        ensure(
-            self.come_back_at.is_some() == needs_next_visit,
-            "come_back_at",
-            fault(needs_next_visit),
-        )?;
+        let is_consistent = self.come_back_at.is_some() == needs_next_visit;
+        ensure(is_consistent, "come_back_at", fault(needs_next_visit))?;
         ensure(self.recipient.is_none() || is_delivery, "recipient", FieldError::Unknown)
     }
 }
@@ -259,13 +253,8 @@ pub fn withdraw(
     if row.outcome == Outcome::RequestFulfilled {
         requests::reopen(ctx, id, row.number, RequestKind::Paper, row.recorded_at)?;
     }
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::VisitTakenBack,
-        id,
-        &[("voter", row.number.into()), ("visit", visit.as_str().into())],
-    )?;
+    let details = [("voter", row.number.into()), ("visit", visit.as_str().into())];
+    audit::record_in_community(ctx, access, Action::VisitTakenBack, id, &details)?;
 
     let reminder_requests =
         household.visits.iter().filter(|entry| entry.outcome == Outcome::WantsReminder);

@@ -16,7 +16,7 @@ use crate::base::prelude::*;
 use crate::owners::claims::keys;
 use crate::owners::identity_checks::{self, Check};
 use crate::voting::balloting::casting::holders::Household;
-use crate::voting::balloting::casting::{ballot_access, independence};
+use crate::voting::balloting::casting::{ballot_access, check_voting_runs, independence};
 use crate::voting::balloting::check_offer;
 use crate::voting::balloting::opening::slips::SlipLookup;
 use crate::voting::balloting::opening::{self, voters};
@@ -89,12 +89,7 @@ pub fn find_claim_id(ctx: &mut Context<'_>, poll: &PollId, key: &str) -> Result<
 /// registration got before stop working.
 pub fn deliver(ctx: &mut Context<'_>, poll_id: &PollId, key: &str) -> Result<Vec<BallotLink>> {
     let (poll, community) = polls::load_public(ctx, poll_id)?;
-    match poll.phase() {
-        Phase::Open => {}
-        Phase::Cancelled => return Err(Refusal::PollCancelled.into()),
-        phase if phase < Phase::Open => return Err(Refusal::NotOpenYet.into()),
-        _ => return Err(Refusal::VotingEnded.into()),
-    }
+    check_voting_runs(&poll)?;
     if !check_offer::gives_links(ctx, &poll)? {
         return Err(Refusal::LinksNotOffered.into());
     }

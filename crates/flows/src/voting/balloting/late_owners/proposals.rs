@@ -35,7 +35,7 @@ pub(crate) fn follow_roll(
     account: &AccountId,
     saved: &[&UnitAddress],
 ) -> Result<()> {
-    let polls = list_frozen_polls(ctx, community)?;
+    let polls = list_polls_in(ctx, community, can_still_vote)?;
     if polls.is_empty() {
         return Ok(());
     }
@@ -46,11 +46,6 @@ pub(crate) fn follow_roll(
         propose(ctx, &poll, &renamed, Edit { account, roll_number })?;
     }
     Ok(())
-}
-
-/// Lists the polls whose roll is frozen and whose voting has not ended.
-fn list_frozen_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
-    list_polls_in(ctx, community, can_still_vote)
 }
 
 fn list_polls_in(

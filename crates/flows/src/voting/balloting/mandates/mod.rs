@@ -16,9 +16,7 @@ use yepiao_store::voting::mandate::{self, Mandate as Row};
 use yepiao_store::voting::voter;
 
 use crate::CommunityAccess;
-use crate::accounts::roles::Role;
 use crate::base::prelude::*;
-use crate::voting::balloting::paper;
 use crate::voting::convening::documents;
 use crate::voting::convening::polls::Poll;
 
@@ -121,15 +119,6 @@ impl Mandate {
     }
 }
 
-/// Checks that the caller is a teller or canvasser of this poll.
-pub(crate) fn check_appointed(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-) -> Result<()> {
-    paper::check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser]).map(drop)
-}
-
 /// Loads a mandate. Canvassers can load only those of their own buildings.
 pub(crate) fn load(
     ctx: &mut Context<'_>,
@@ -139,11 +128,8 @@ pub(crate) fn load(
 ) -> Result<Mandate> {
     let row = mandate::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     let mandate = Mandate::read(ctx, poll, row)?;
-    if access.may_work_in(&mandate.unit.building) {
-        Ok(mandate)
-    } else {
-        Err(Refusal::OtherBuilding.into())
-    }
+    access.check_building(&mandate.unit.building)?;
+    Ok(mandate)
 }
 
 /// Returns a page of a poll's mandates, oldest first. A canvasser sees only those in their assigned

@@ -16,8 +16,9 @@ use crate::base::prelude::*;
 use crate::voting::balloting::casting::{holders, id_digits};
 use crate::voting::balloting::mandates::{
     CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms,
-    check_appointed, load, paper,
+    load,
 };
+use crate::voting::balloting::paper;
 use crate::voting::convening::polls::LockedPoll;
 
 /// The minimum age for acting on behalf of somebody else (民法典 17, 18).
@@ -40,30 +41,25 @@ pub fn record(
     poll: &LockedPoll,
     new: NewMandate,
 ) -> Result<Mandate> {
-    check_appointed(ctx, access, poll)?;
-    paper::check_can_issue_papers(poll)?;
+    paper::check_carrier(ctx, access, poll)?;
+    poll.check_can_issue()?;
 
     let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let voter = voter::by_number(ctx.conn, id, new.number)?
         .ok_or(Refusal::Field { field: "number", reason: FieldError::Unknown })?;
-    if !access.may_work_in(&voter.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
-    holders::check_owner_known(ctx, access.community(), &voter)?;
+    access.check_building(&voter.building)?;
+    holders::load_expected_owners(ctx, access.community(), &voter)?.check_known()?;
 
     let terms = check_terms(ctx, poll, new.terms)?;
     let (kind, agent) = match &terms {
-        Terms::Proxy { agent, .. } => (
-            MandateKind::Proxy,
-            Some(checked_agent_digest(ctx, access, &voter, agent, &new.id_number)?),
-        ),
-        Terms::Guardian { agent } => (
-            MandateKind::Guardian,
-            Some(checked_agent_digest(ctx, access, &voter, agent, &new.id_number)?),
-        ),
+        Terms::Proxy { agent, .. } => (MandateKind::Proxy, Some(agent)),
+        Terms::Guardian { agent } => (MandateKind::Guardian, Some(agent)),
         Terms::Help { .. } => (MandateKind::Help, None),
     };
+    let to_digest =
+        |agent: &String| checked_agent_digest(ctx, access, &voter, agent, &new.id_number);
+    let agent = agent.map(to_digest).transpose()?;
     if mandate::find_by_voter(ctx.conn, id, new.number)?.is_some() {
         return Err(Refusal::MandateExists.into());
     }
@@ -102,13 +98,8 @@ pub fn record(
     };
     mandate::add(ctx.conn, &row)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::MandateRecorded,
-        id,
-        &[("voter", new.number.into()), ("kind", kind.as_str().into())],
-    )?;
+    let details = [("voter", new.number.into()), ("kind", kind.as_str().into())];
+    audit::record_in_community(ctx, access, Action::MandateRecorded, id, &details)?;
     Mandate::read(ctx, poll, row)
 }
 
@@ -222,7 +213,7 @@ pub fn withdraw(
     poll: &Poll,
     id: &MandateId,
 ) -> Result<()> {
-    check_appointed(ctx, access, poll)?;
+    paper::check_carrier(ctx, access, poll)?;
     let stored = load(ctx, access, poll, id)?;
 
     // Lock the log first. Ballots from all polls are written in one transaction, which skips a
@@ -232,11 +223,6 @@ pub fn withdraw(
         return Err(Refusal::MandateEnded.into());
     }
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::MandateWithdrawn,
-        &poll.row.id,
-        &[("voter", stored.row.number.into())],
-    )
+    let details = [("voter", stored.row.number.into())];
+    audit::record_in_community(ctx, access, Action::MandateWithdrawn, &poll.row.id, &details)
 }

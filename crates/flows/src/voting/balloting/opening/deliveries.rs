@@ -8,7 +8,6 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::membership;
 use yepiao_store::owners::message;
@@ -60,9 +59,7 @@ pub fn record_delivery(
     let id = &poll.row.id;
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;
     let voter = voter::get(ctx.conn, id, slip.number)?;
-    if !access.may_work_in(&voter.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    access.check_building(&voter.building)?;
 
     let handed_by = find_deliverer(ctx, access, poll, report.delivered_by)?;
     let at = report.at.unwrap_or(ctx.now);
@@ -185,9 +182,7 @@ pub(crate) fn retract(
     let id = &poll.row.id;
     let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
     let voter = voter::get(ctx.conn, id, row.number)?;
-    if !access.may_work_in(&voter.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    access.check_building(&voter.building)?;
 
     let caller_id = &access.caller().account;
     if *caller_id != row.handed_by
@@ -222,10 +217,7 @@ pub(crate) fn retract(
 /// Checks that deliveries can be recorded now. This is allowed from the announcement until the
 /// result is counted, because canvassers often keep lists on paper and enter them later.
 pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
-    match poll.phase() {
-        Phase::Announced | Phase::Open | Phase::Closed => Ok(()),
-        phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
-    }
+    poll.check_phase(Phase::Announced..=Phase::Closed)
 }
 
 /// Checks that an account belongs to staff of this community with a role that delivers slips.
@@ -300,7 +292,8 @@ impl SlipBatch {
     }
 
     /// Builds a voter's summary, with the state of their slip and all delivery records.
-    fn summary(&mut self, voter: VoterSummary, state: State) -> SlipSummary {
+    fn summary(&mut self, voter: VoterSummary) -> SlipSummary {
+        let state = self.state(voter.number);
         let valid_slip_id = self.valid_slips.get(&voter.number).map(|slip| &slip.id);
         let records =
             self.records.remove(&voter.number).unwrap_or_default().into_iter().map(|record| {
@@ -314,27 +307,6 @@ impl SlipBatch {
         let VoterSummary { number, area, building, stair, room, masked_name: name, .. } = voter;
         let unit = UnitAddress { building, stair, room };
         SlipSummary { number, area, unit, name, state, records: records.collect() }
-    }
-}
-
-/// Calls `f` with each voter of a poll and the state of their slip, in the order of the roll. A
-/// canvasser sees only the voters in their assigned buildings.
-fn for_each_voter(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &PollId,
-    mut f: impl FnMut(VoterSummary, State) -> Result<()>,
-) -> Result<()> {
-    let mut after = 0;
-    loop {
-        let voters = voter::summaries(ctx.conn, poll, after, BATCH_SIZE)?;
-        let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(()) };
-        let batch = SlipBatch::load(ctx, poll, first.number, last.number)?;
-        after = last.number;
-        for voter in voters.into_iter().filter(|voter| access.may_work_in(&voter.building)) {
-            let state = batch.state(voter.number);
-            f(voter, state)?;
-        }
     }
 }
 
@@ -370,22 +342,28 @@ pub fn count_slips_by_stairwell(
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
     let mut stairs: BTreeMap<(String, String), StairCounts> = BTreeMap::new();
-    for_each_voter(ctx, access, id, |voter, state| {
-        let stair = stairs.entry((voter.building, voter.stair)).or_default();
-        let counter = match state {
-            State::HandedOver(DeliveryMethod::InPerson) => &mut stair.in_person,
-            State::HandedOver(DeliveryMethod::Household) => &mut stair.household,
-            State::HandedOver(DeliveryMethod::Letterbox) => &mut stair.letterbox,
-            State::HandedOver(DeliveryMethod::Post) => &mut stair.post,
-            State::Sent => &mut stair.sent,
-            State::NotSent => &mut stair.send_failed,
-            State::Waiting => &mut stair.waiting,
-            State::Void => &mut stair.voided,
-        };
-        *counter = counter.saturating_add(1);
-        Ok(())
-    })?;
-    Ok(stairs)
+    let mut after = 0;
+    loop {
+        let voters = voter::summaries(ctx.conn, id, after, BATCH_SIZE)?;
+        let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(stairs) };
+        let batch = SlipBatch::load(ctx, id, first.number, last.number)?;
+        after = last.number;
+
+        for voter in voters.into_iter().filter(|voter| access.may_work_in(&voter.building)) {
+            let stair = stairs.entry((voter.building, voter.stair)).or_default();
+            let counter = match batch.state(voter.number) {
+                State::HandedOver(DeliveryMethod::InPerson) => &mut stair.in_person,
+                State::HandedOver(DeliveryMethod::Household) => &mut stair.household,
+                State::HandedOver(DeliveryMethod::Letterbox) => &mut stair.letterbox,
+                State::HandedOver(DeliveryMethod::Post) => &mut stair.post,
+                State::Sent => &mut stair.sent,
+                State::NotSent => &mut stair.send_failed,
+                State::Waiting => &mut stair.waiting,
+                State::Void => &mut stair.voided,
+            };
+            *counter = counter.saturating_add(1);
+        }
+    }
 }
 
 /// A delivery record as it is shown in the list of slips.
@@ -474,8 +452,7 @@ pub(crate) fn find_by_voter(
     };
 
     let mut batch = SlipBatch::load(ctx, id, number, number)?;
-    let state = batch.state(number);
-    Ok(Some(batch.summary(voter, state)))
+    Ok(Some(batch.summary(voter)))
 }
 
 /// Returns a page of voters with their slips and delivery records, in the order of the roll,
@@ -511,9 +488,5 @@ pub(crate) fn list(
 
     let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(Vec::new()) };
     let mut batch = SlipBatch::load(ctx, id, first.number, last.number)?;
-    let to_summary = |voter: VoterSummary| {
-        let state = batch.state(voter.number);
-        batch.summary(voter, state)
-    };
-    Ok(voters.into_iter().map(to_summary).collect())
+    Ok(voters.into_iter().map(|voter| batch.summary(voter)).collect())
 }

@@ -1,7 +1,7 @@
 //! Prepares the opening, a statement that commits to everything decided before voting (protocol.md
 //! Part I section 4).
 
-use yepiao_assembly::course::{CourseRefusal, OpeningSummary};
+use yepiao_assembly::course::OpeningSummary;
 use yepiao_crypto::ed25519::VerifyingKey;
 use yepiao_crypto::group::Encoding;
 use yepiao_election::credential::CredentialList;
@@ -177,11 +177,6 @@ fn into_string(bytes: Vec<u8>) -> Result<String> {
     Ok(String::from_utf8(bytes).or_corrupt("openings")?)
 }
 
-/// Converts a time to the log's format.
-fn to_log_time(at: Timestamp) -> Result<u64> {
-    Ok(u64::try_from(at)?)
-}
-
 /// Computes the voter list that the opening needs, with credentials from the service. Returns
 /// `None` if the voters are already frozen.
 ///
@@ -196,7 +191,7 @@ pub fn prepare_missing_voters(
         return Ok(None);
     }
 
-    voters::check_announced(poll)?;
+    poll.check_is_in(Phase::Announced)?;
     if !needs_service_key(ctx, poll, uses_service_key)? {
         load_trustee_list(ctx, &poll.row.id)?;
     }
@@ -223,10 +218,8 @@ pub fn prepare(
     plan: &OpeningOptions,
 ) -> Result<Row> {
     let id = &poll.row.id;
-    let announcement = match (poll.phase(), poll.announcement()) {
-        (Phase::Announced, Some(announced)) => announced,
-        (phase, _) => return Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
-    };
+    let announcement = poll.announcement().filter(|_| poll.phase() == Phase::Announced);
+    let announcement = announcement.ok_or_else(|| poll.wrong_phase())?;
     if opening::is_prepared(ctx.conn, id)? {
         return Err(Refusal::OpeningPrepared.into());
     }
@@ -258,8 +251,8 @@ pub fn prepare(
         keys: log::generate_keys(ctx, id)?,
         cosigners: validate_cosigners(&plan.cosigners)?,
         closing: Schedule {
-            at: to_log_time(announcement.closes)?,
-            extend_until: plan.extend_until.map(to_log_time).transpose()?,
+            at: u64::try_from(announcement.closes)?,
+            extend_until: plan.extend_until.map(u64::try_from).transpose()?,
         },
     };
     let election = build_election(id, &package, &trustees, &opening)?;

@@ -37,7 +37,7 @@ pub fn send(
 ) -> Result<Message> {
     let id = &poll.row.id;
     poll.check_uses_slips()?;
-    slips::check_can_issue_slips(poll)?;
+    poll.check_can_issue()?;
     ctx.sms.check_sends_notices()?;
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     if list.made_by != Maker::Service {

@@ -83,10 +83,7 @@ fn next_attempt_at(now: Timestamp, is_persistent: bool) -> Timestamp {
 /// Opens the voting (投票开始) when its timer fires.
 fn open(ctx: &mut Context<'_>, poll: &mut LockedPoll) -> Result<()> {
     let row = opening::get(ctx.conn, &poll.row.id)?;
-    let action = Action::Open {
-        opening: Some(prepare::summary_from_row(&row)?),
-        notice_since: polls::notice_posted_since(poll).map(Timestamp::as_millis),
-    };
+    let action = poll.build_opening(Some(prepare::summary_from_row(&row)?));
 
     // A start that differs from the announced one is for the chair to answer for.
     let unattended_start = poll.find_unattended_start(ctx)?;
@@ -129,10 +126,7 @@ pub fn open_voting(
     let missed_start = poll.find_missed_start(ctx)?;
     let action = match missed_start {
         Some(start) => poll.build_missed_opening(summary, start),
-        None => Action::Open {
-            opening: summary,
-            notice_since: polls::notice_posted_since(poll).map(Timestamp::as_millis),
-        },
+        None => poll.build_opening(summary),
     };
     let began_at = missed_start.unwrap_or(ctx.now);
     polls::apply_at(ctx, access, poll, action, reasons, began_at)?;
@@ -167,12 +161,8 @@ fn begin_log(
     };
     log::begin(ctx, &new_log)?;
 
-    time_stamps::request(
-        ctx,
-        &poll.row.community_id,
-        Subject::Opening { poll: &id },
-        &row.opening,
-    )?;
+    let subject = Subject::Opening { poll: &id };
+    time_stamps::request(ctx, &poll.row.community_id, subject, &row.opening)?;
     polls::log_pending_removals(ctx, poll)?;
 
     let ends = poll.ends_at().or_inconsistent(poll, "has no end of voting")?;
@@ -197,13 +187,8 @@ pub fn extend_voting(
     poll: &mut LockedPoll,
     until: Timestamp,
 ) -> Result<()> {
-    polls::apply(
-        ctx,
-        access,
-        poll,
-        Action::Extend { until: until.as_millis() },
-        WaiverReasons::default(),
-    )?;
+    let action = Action::Extend { until: until.as_millis() };
+    polls::apply(ctx, access, poll, action, WaiverReasons::default())?;
 
     let id = poll.row.id.clone();
     let end_time = u64::try_from(until).map_err(|_| Refusal::CannotExtend)?;

@@ -9,13 +9,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::Phase;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::ids::{PollId, SlipId};
 pub use yepiao_store::voting::slip::VoidReason;
 use yepiao_store::voting::slip::{self, Slip};
-use yepiao_store::voting::voter::{self, Voter};
+use yepiao_store::voting::voter;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -205,29 +205,15 @@ pub fn reissue_slip(
     poll: &LockedPoll,
     number: i64,
     reason: VoidReason,
-) -> Result<Voter> {
+) -> Result<()> {
     let id = &poll.row.id;
     poll.check_uses_slips()?;
-    check_can_issue_slips(poll)?;
+    poll.check_can_issue()?;
 
-    let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
+    voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     replace_slip(ctx, access, poll, number, reason, SlipChannel::Printed)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::SlipReissued,
-        id,
-        &[("voter", number.into()), ("because", reason.as_str().into())],
-    )?;
-    Ok(row)
-}
-
-/// Checks that slips can be issued now: from the announcement until voting ends.
-pub(crate) fn check_can_issue_slips(poll: &Poll) -> Result<(), Refusal> {
-    match poll.phase() {
-        Phase::Announced | Phase::Open => Ok(()),
-        phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase))),
-    }
+    let details = [("voter", number.into()), ("because", reason.as_str().into())];
+    audit::record_in_community(ctx, access, Action::SlipReissued, id, &details)
 }
 
 /// Voids the voter's slip, if there is a valid one, and issues another.
@@ -268,20 +254,13 @@ pub fn void(
     reason: VoidReason,
 ) -> Result<()> {
     let id = &poll.row.id;
-    if poll.phase() != Phase::Open {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
+    poll.check_is_in(Phase::Open)?;
     voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
 
     let voided = slip::void(ctx.conn, id, number, &access.caller().account, reason, ctx.now)?;
     remote::notify_slip_voided(ctx, access, &voided.ok_or(Refusal::SlipVoid)?, None)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::SlipVoided,
-        id,
-        &[("voter", number.into()), ("because", reason.as_str().into())],
-    )
+    let details = [("voter", number.into()), ("because", reason.as_str().into())];
+    audit::record_in_community(ctx, access, Action::SlipVoided, id, &details)
 }
 
 pub struct PrintedSlip {
@@ -310,7 +289,7 @@ pub fn load_for_printing(
     origin: &str,
 ) -> Result<Vec<PrintedSlip>> {
     poll.check_uses_slips()?;
-    check_can_issue_slips(poll)?;
+    poll.check_can_issue()?;
     let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 

@@ -8,7 +8,6 @@
 //! trustees need not trust this service. A stored message cannot be changed or replaced. To restart
 //! the ceremony, the chair appoints the trustees again.
 
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::json;
 use yepiao_election::participants::ceremony::{
     CeremonyFault, Certificates, MessageFault, Polynomials, Shape,
@@ -117,9 +116,7 @@ pub fn load_ceremony_state(ctx: &mut Context<'_>, poll: &PollId) -> Result<Optio
 
 /// Refuses once the opening is prepared: trustees and keys are then fixed.
 pub(crate) fn check_trustees_editable(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if poll.phase() >= Phase::Open {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
+    poll.check_phase(..Phase::Open)?;
     if opening::is_prepared(ctx.conn, &poll.row.id)? {
         Err(Refusal::OpeningPrepared.into())
     } else {
@@ -191,11 +188,8 @@ pub fn appoint(
         links.push(Link { seat, secret });
     }
 
-    trustee::appoint(
-        ctx.conn,
-        &ceremony,
-        &links.iter().map(|link| link.seat.clone()).collect::<Vec<_>>(),
-    )?;
+    let seats = links.iter().map(|link| link.seat.clone()).collect::<Vec<_>>();
+    trustee::appoint(ctx.conn, &ceremony, &seats)?;
     let details = [("count", links.len().into()), ("threshold", ceremony.threshold.into())];
     audit::record_in_community(ctx, access, Action::TrusteesNamed, &id, &details)?;
     Ok(links)
@@ -230,13 +224,8 @@ pub fn renew_link(
         .into_iter()
         .find(|seat| seat.place == position)
         .ok_or(Error::NotFound)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::TrusteeLinked,
-        &poll.row.id,
-        &[("place", position.into())],
-    )?;
+    let details = [("place", position.into())];
+    audit::record_in_community(ctx, access, Action::TrusteeLinked, &poll.row.id, &details)?;
     Ok(Link { seat, secret })
 }
 

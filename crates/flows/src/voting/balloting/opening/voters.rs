@@ -10,7 +10,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_crypto::group::Point;
 use yepiao_election::credential::PrivateCredential;
@@ -107,14 +106,6 @@ pub fn count_changed_phones(ctx: &mut Context<'_>, poll: &PollId) -> Result<i64>
     Ok(voter::find_voter_list(ctx.conn, poll)?.map_or(0, |list| list.changed_phones))
 }
 
-/// Refuses unless the poll is announced and not open yet.
-pub(super) fn check_announced(poll: &Poll) -> Result<()> {
-    match poll.phase() {
-        Phase::Announced => Ok(()),
-        phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
-    }
-}
-
 /// A voter list that is computed, but not written yet.
 pub struct PreparedVoterList {
     list: VoterList,
@@ -138,7 +129,7 @@ pub fn prepare_list(
     poll: &Poll,
     source: CredentialSource,
 ) -> Result<PreparedVoterList> {
-    check_announced(poll)?;
+    poll.check_is_in(Phase::Announced)?;
     let id = &poll.row.id;
     if voter::find_voter_list(ctx.conn, id)?.is_some() {
         return Err(Refusal::VotersFrozen.into());
@@ -187,7 +178,7 @@ pub fn prepare_list(
 
 /// Starts writing the list. It stays hidden until [`freeze`].
 fn begin(ctx: &mut Context<'_>, poll: &Poll, prepared: &PreparedVoterList) -> Result<()> {
-    check_announced(poll)?;
+    poll.check_is_in(Phase::Announced)?;
     if voter::find_voter_list(ctx.conn, &poll.row.id)?.is_some() {
         return Err(Refusal::VotersFrozen.into());
     }
@@ -240,7 +231,7 @@ pub fn freeze(
         write(ctx, access, poll, &prepared.voters)?;
     }
 
-    check_announced(poll)?;
+    poll.check_is_in(Phase::Announced)?;
     if !voter::mark_complete(ctx.conn, id, ctx.now)? {
         return Err(StoreError::Busy.into());
     }
@@ -261,11 +252,8 @@ pub fn find_abandoned_list(ctx: &mut Context<'_>) -> Result<Option<PollId>> {
 /// Deletes one batch of voters from an abandoned list. Deletes the list itself when no voters are
 /// left.
 pub fn roll_back_batch(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
-    Ok(voter::delete_abandoned_batch(
-        ctx.conn,
-        poll,
-        i64::try_from(BATCH_SIZE).unwrap_or(i64::MAX),
-    )?)
+    let limit = i64::try_from(BATCH_SIZE).unwrap_or(i64::MAX);
+    Ok(voter::delete_abandoned_batch(ctx.conn, poll, limit)?)
 }
 
 /// Builds the voter rows from a roll, without credentials. Also counts the voters whose phone
@@ -380,11 +368,8 @@ fn generate_credentials(ctx: &mut Context<'_>, poll: &PollId, voters: &mut [Vote
     let points: Vec<String> = secrets.par_iter().map(point).collect();
 
     for ((row, secret), point) in voters.iter_mut().zip(&secrets).zip(points) {
-        row.credential = Some(ctx.vault.seal(
-            ctx.rng,
-            StorageLocation(CREDENTIAL_COLUMN, &row.id),
-            secret.expose().as_bytes(),
-        )?);
+        let location = StorageLocation(CREDENTIAL_COLUMN, &row.id);
+        row.credential = Some(ctx.vault.seal(ctx.rng, location, secret.expose().as_bytes())?);
         row.point = Some(point);
     }
     Ok(())
@@ -432,13 +417,8 @@ pub fn export_voter_list(
     let bytes = document.to_bytes().or_corrupt("voters.json")?;
 
     slip_origins::record(ctx, &poll.row.id, weborigin)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::VotersExported,
-        &poll.row.id,
-        &[("voters", document.voters.len().into())],
-    )?;
+    let details = [("voters", document.voters.len().into())];
+    audit::record_in_community(ctx, access, Action::VotersExported, &poll.row.id, &details)?;
     Ok(String::from_utf8(bytes).or_corrupt("voters.json")?)
 }
 
@@ -454,7 +434,7 @@ pub fn import(
     poll: &Poll,
     points: &Points,
 ) -> Result<FrozenVoters> {
-    check_announced(poll)?;
+    poll.check_is_in(Phase::Announced)?;
     check_has_registrar(ctx, poll)?;
     let id = &poll.row.id;
     if opening::is_prepared(ctx.conn, id)? {
@@ -469,13 +449,8 @@ pub fn import(
         voter::set_credential(ctx.conn, id, &VoterId::new(&entry.voter), &entry.point.to_string())?;
     }
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::PointsImported,
-        id,
-        &[("points", points.points.len().into())],
-    )?;
+    let details = [("points", points.points.len().into())];
+    audit::record_in_community(ctx, access, Action::PointsImported, id, &details)?;
     find_frozen_list(ctx, id)?.or_inconsistent(id, "has no voter list")
 }
 

@@ -6,7 +6,7 @@ use yepiao_store::voting::memo::MemoKind;
 use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::base::prelude::*;
-use crate::voting::balloting::paper::{balance, check_teller_or_chair, closing, wrong_phase_error};
+use crate::voting::balloting::paper::{balance, check_teller_or_chair, closing};
 use crate::voting::convening::memos::{self, Memo, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
 
@@ -37,9 +37,7 @@ pub fn record(
     poll: &LockedPoll,
     new: &BoxOpening,
 ) -> Result<()> {
-    if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {
-        return Err(wrong_phase_error(poll));
-    }
+    poll.check_phase(Phase::Closed..Phase::Filed)?;
     check_teller_or_chair(ctx, access, poll)?;
 
     let place = fields::line("place", &new.place, 100);

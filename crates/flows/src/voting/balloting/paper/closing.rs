@@ -7,9 +7,10 @@
 use yepiao_election::log::leaf::{Entry, State};
 use yepiao_store::voting::log as logs;
 
+use crate::CommunityAccess;
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
 use crate::base::prelude::*;
-use crate::voting::balloting::paper::{balance, disputes};
+use crate::voting::balloting::paper::{balance, check_teller_or_chair, disputes};
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{LockedPoll, Poll};
 
@@ -34,6 +35,19 @@ pub(super) fn accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bo
 
 pub(super) fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if accepts_envelopes(ctx, poll)? { Ok(()) } else { Err(Refusal::EntriesEnded.into()) }
+}
+
+/// Whether envelopes can still be reviewed. If so, the caller must be a teller or the chair.
+pub fn is_review_open(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<bool> {
+    let is_open = accepts_envelopes(ctx, poll)?;
+    if is_open {
+        check_teller_or_chair(ctx, access, poll)?;
+    }
+    Ok(is_open)
 }
 
 /// Ends the wait for envelopes.

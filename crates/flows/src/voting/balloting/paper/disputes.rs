@@ -15,7 +15,7 @@ use crate::accounts::audit::Action;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::prelude::*;
 use crate::voting::balloting::paper::receive::{Envelope, Verdict};
-use crate::voting::balloting::paper::{MAX_ACTS, check_teller_or_chair, closing, load_voter};
+use crate::voting::balloting::paper::{MAX_ACTS, load_voter};
 use crate::voting::balloting::{findings, opening};
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
@@ -68,21 +68,13 @@ fn load_current(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<String, D
     Ok(disputes)
 }
 
-/// Lists the disputed envelopes that count, while the log still accepts envelopes.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<Dispute>> {
-    if !closing::accepts_envelopes(ctx, poll)? {
-        return Ok(Vec::new());
-    }
-    check_teller_or_chair(ctx, access, poll)?;
-    list_counted(ctx, poll)
-}
-
 /// Whether a fault that one person has found still needs a second look.
 pub(super) fn has_proposals(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(list_counted(ctx, poll)?.iter().any(|one| matches!(one.stage, Stage::Proposed { .. })))
+    Ok(list(ctx, poll)?.iter().any(|one| matches!(one.stage, Stage::Proposed { .. })))
 }
 
-fn list_counted(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Dispute>> {
+/// Lists the disputed envelopes that count.
+pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Dispute>> {
     let mut disputes = Vec::new();
     for dispute in load_current(ctx, poll)?.into_values() {
         if Envelope::find(ctx, poll, &dispute.serial)?.row.log_idx.is_some() {

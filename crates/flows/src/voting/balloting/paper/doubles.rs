@@ -109,7 +109,8 @@ pub(super) fn is_second_envelope(row: &Paper) -> bool {
     row.because == Some(InvalidReason::VotedOnPaper)
 }
 
-pub(super) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>> {
+/// Lists the voters with several envelopes.
+pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>> {
     let id = &poll.row.id;
     let uncounted = paper::list_uncounted(ctx.conn, id)?.into_iter();
     let numbers: BTreeSet<i64> =
@@ -138,16 +139,7 @@ pub(super) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>
 }
 
 pub fn count_unsettled(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
-    Ok(load_all(ctx, poll)?.iter().filter(|double| double.is_unsettled()).count())
-}
-
-/// Lists the voters with several envelopes, while the log still accepts envelopes.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<Double>> {
-    if !closing::accepts_envelopes(ctx, poll)? {
-        return Ok(Vec::new());
-    }
-    check_teller_or_chair(ctx, access, poll)?;
-    load_all(ctx, poll)
+    Ok(list(ctx, poll)?.iter().filter(|double| double.is_unsettled()).count())
 }
 
 /// Records that the caller finds this envelope to be the owner's. It counts once a second person
@@ -162,7 +154,7 @@ pub fn choose(
     let caller = check_teller_or_chair(ctx, access, poll)?;
 
     let chosen = Envelope::find(ctx, poll, serial_text)?;
-    let double = load_all(ctx, poll)?
+    let double = list(ctx, poll)?
         .into_iter()
         .find(|double| double.papers.iter().any(|row| row.id == chosen.row.id))
         .ok_or(Refusal::NothingToSettle)?;

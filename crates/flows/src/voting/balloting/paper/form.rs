@@ -12,7 +12,7 @@ use crate::accounts::audit::{self, Action};
 use crate::voting::balloting::casting::callbacks;
 use crate::voting::balloting::opening::voters::VoterFilter;
 use crate::voting::balloting::paper::hand_out::IssuedPaper;
-use crate::voting::balloting::paper::{check_can_issue_papers, check_teller, decrypt_serial};
+use crate::voting::balloting::paper::{check_teller, decrypt_serial};
 use crate::voting::convening::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -25,7 +25,7 @@ pub fn list_printable_papers(
     filter: &VoterFilter,
 ) -> Result<(Agenda, Vec<IssuedPaper>)> {
     check_teller(ctx, access, poll)?;
-    check_can_issue_papers(poll)?;
+    poll.check_can_issue()?;
 
     let id = &poll.row.id;
     let mut papers = paper::all(ctx.conn, id)?;
@@ -52,13 +52,8 @@ pub fn list_printable_papers(
     }
 
     add_postal_addresses(ctx, access, poll, &mut printable_papers)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::PaperFormsPrinted,
-        id,
-        &[("papers", printable_papers.len().into())],
-    )?;
+    let details = [("papers", printable_papers.len().into())];
+    audit::record_in_community(ctx, access, Action::PaperFormsPrinted, id, &details)?;
 
     Ok((load_printed_agenda(ctx, poll)?, printable_papers))
 }

@@ -7,15 +7,13 @@ use yepiao_store::voting::voter::{self, Voter};
 
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::accounts::roles::Role;
 use crate::base::prelude::*;
 use crate::voting::balloting::casting::holders;
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::balloting::opening;
 use crate::voting::balloting::opening::voters::VoterFilter;
 use crate::voting::balloting::paper::{
-    SERIAL_COLUMN, check_appointed, check_can_issue_papers, check_teller, decrypt_serial, digest,
-    find, wrong_phase_error,
+    SERIAL_COLUMN, check_carrier, check_teller, decrypt_serial, digest, find,
 };
 use crate::voting::convening::polls::{LockedPoll, Poll};
 
@@ -34,7 +32,7 @@ pub fn create_stock(
     count: u32,
 ) -> Result<Vec<Serial>> {
     check_teller(ctx, access, poll)?;
-    check_can_issue_papers(poll)?;
+    poll.check_can_issue()?;
 
     let id = &poll.row.id;
     let count_too_large = Refusal::Field { field: "count", reason: FieldError::Large };
@@ -77,13 +75,8 @@ pub fn create_stock(
         serials.push(serial);
     }
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::PapersPrinted,
-        id,
-        &[("papers", count.into())],
-    )?;
+    let details = [("papers", count.into())];
+    audit::record_in_community(ctx, access, Action::PapersPrinted, id, &details)?;
     Ok(serials)
 }
 
@@ -168,7 +161,7 @@ pub fn issue(
     is_handed_over: bool,
 ) -> Result<Vec<IssuedPaper>> {
     let caller = check_teller(ctx, access, poll)?;
-    check_can_issue_papers(poll)?;
+    poll.check_can_issue()?;
     let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
@@ -277,7 +270,7 @@ fn select_listed_voters(
         let unknown = ["名册里没有这个序号", "this voter is not on the roll"];
         let row = voter::by_number(ctx.conn, poll, request.number)?
             .ok_or_else(|| field_error("number", "unknown", unknown))?;
-        holders::check_owner_known(ctx, community, &row)?;
+        holders::load_expected_owners(ctx, community, &row)?.check_known()?;
 
         let duplicate_message = ["这个序号写了两次", "this voter is listed twice"];
         if selected_voters.iter().any(|(other, _): &(Voter, _)| other.number == row.number) {
@@ -313,33 +306,26 @@ pub fn record_handover(
     poll: &LockedPoll,
     serial_text: &str,
 ) -> Result<IssuedPaper> {
-    let caller = check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])?;
-    check_can_issue_papers(poll)?;
+    let caller = check_carrier(ctx, access, poll)?;
+    poll.check_can_issue()?;
     if poll.has_lapsed(ctx.now) {
-        return Err(wrong_phase_error(poll));
+        return Err(poll.wrong_phase().into());
     }
 
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
     let id = &poll.row.id;
     let voter = voter::get(ctx.conn, id, number)?;
-    if !access.may_work_in(&voter.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
-    holders::check_owner_known(ctx, access.community(), &voter)?;
+    access.check_building(&voter.building)?;
+    holders::load_expected_owners(ctx, access.community(), &voter)?.check_known()?;
     if paper.returned_at.is_some() {
         return Err(Refusal::PaperReturned.into());
     }
 
     if paper::mark_handed_over(ctx.conn, &paper.id, caller.account(), ctx.now)? {
         requests::end(ctx, access, poll, number, RequestKind::Paper, Audience::Callers)?;
-        audit::record_in_community(
-            ctx,
-            access,
-            Action::PaperHandedOver,
-            id,
-            &[("voter", number.into())],
-        )?;
+        let details = [("voter", number.into())];
+        audit::record_in_community(ctx, access, Action::PaperHandedOver, id, &details)?;
     }
     IssuedPaper::new(&voter, &serial)
 }

@@ -10,17 +10,15 @@ use yepiao_store::voting::voter::{self, Voter};
 
 use crate::CommunityAccess;
 use crate::accounts::audit::Action;
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::base::prelude::*;
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
-use crate::voting::balloting::paper::{MAX_ACTS, check_appointed, wrong_phase_error};
+use crate::voting::balloting::paper::{MAX_ACTS, check_carrier};
 use crate::voting::convening::documents;
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
 
 pub(crate) const FOLDER_PREFIX: &str = "hand-out-";
-const CARRIERS: &[Role] = &[Role::Teller, Role::Canvasser];
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct HandOutList {
@@ -61,14 +59,6 @@ pub(crate) fn check_folder(
 ) -> Result<()> {
     let is_own = |list: &HandOutList| list.folder() == folder && access.may_work_in(&list.building);
     if list(ctx, poll)?.iter().any(is_own) { Ok(()) } else { Err(Error::NotFound) }
-}
-
-pub(crate) fn check_carrier(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-) -> Result<Person> {
-    check_appointed(ctx, access, poll, CARRIERS)
 }
 
 /// Where the delivery register finds the evidence for a hand-out.
@@ -138,12 +128,8 @@ pub fn record(
     except: &[i64],
 ) -> Result<HandOutList> {
     let caller = check_carrier(ctx, access, poll)?;
-    if !(Phase::Announced..Phase::Filed).contains(&poll.phase()) {
-        return Err(wrong_phase_error(poll));
-    }
-    if !access.may_work_in(building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    poll.check_phase(Phase::Announced..Phase::Filed)?;
+    access.check_building(building)?;
 
     let id = &poll.row.id;
     let residents = voter::list_by_stairwell(ctx.conn, id, building, stair)?;

@@ -55,7 +55,7 @@ fn list_envelope_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Inc
     for reversal in memos::read::<Reversal>(ctx, poll)? {
         add(IncidentKind::RejectionReversed, vec![reversal.reversed_by]);
     }
-    for mut names in doubles::load_all(ctx, poll)?.into_iter().filter_map(|one| one.settled_by) {
+    for mut names in doubles::list(ctx, poll)?.into_iter().filter_map(|one| one.settled_by) {
         names.sort();
         add(IncidentKind::DoubleSettled, names.to_vec());
     }

@@ -6,6 +6,7 @@ use yepiao_store::voting::voter;
 
 use crate::CommunityAccess;
 use crate::base::prelude::*;
+use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::{check_teller, decrypt_serial};
 use crate::voting::convening::polls::Poll;
 
@@ -62,16 +63,7 @@ pub fn list_by_voter(
 }
 
 fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSummary> {
-    let voter = match row.number {
-        None => None,
-        Some(number) => {
-            let voter = voter::get(ctx.conn, &row.poll_id, number)?;
-            Some((
-                number,
-                UnitAddress { building: voter.building, stair: voter.stair, room: voter.room },
-            ))
-        }
-    };
+    let voter = row.number.map(|number| voter::get(ctx.conn, &row.poll_id, number)).transpose()?;
 
     let state = match (row.fate, row.handed_at, row.issued_at) {
         (Some(PaperStatus::Valid), ..) => PaperState::Valid,
@@ -85,7 +77,7 @@ fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSumm
 
     Ok(PaperSummary {
         serial: decrypt_serial(ctx, &row)?.grouped(),
-        voter,
+        voter: voter.map(|voter| (voter.number, opening::to_address(&voter))),
         state,
         reason: row.because,
         id: row.id,

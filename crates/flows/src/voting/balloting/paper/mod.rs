@@ -38,7 +38,6 @@ pub(crate) use receive::Envelope;
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, count_own_outstanding, receive};
 pub(crate) use reissue::is_superseded;
 pub(crate) use replacement::list_replacements;
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::channels::approval::Approvals;
 use yepiao_election::channels::line::{Channel, Line, minute};
 use yepiao_election::rules::Identification;
@@ -60,7 +59,7 @@ const MAX_ACTS: usize = 20_000;
 
 /// Checks that the caller was appointed to one of these roles for this poll. Also checks that no
 /// conflict of interest has arisen since the appointment.
-pub(crate) fn check_appointed(
+fn check_appointed(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
@@ -98,17 +97,13 @@ pub(crate) fn check_teller(
     check_appointed(ctx, access, poll, &[Role::Teller])
 }
 
-pub(crate) fn wrong_phase_error(poll: &Poll) -> Error {
-    Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into()
-}
-
-/// Checks that papers can be printed and handed out now: from the announcement until voting ends.
-pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
-    if matches!(poll.phase(), Phase::Announced | Phase::Open) {
-        Ok(())
-    } else {
-        Err(wrong_phase_error(poll))
-    }
+/// Checks that the caller is a teller or canvasser of this poll.
+pub(crate) fn check_carrier(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Person> {
+    check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])
 }
 
 /// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot

@@ -12,7 +12,7 @@ use crate::accounts::two_people::Person;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::receive::{Envelope, EnvelopeVerdict};
 use crate::voting::balloting::paper::rejections::Standing;
-use crate::voting::balloting::paper::{check_teller_or_chair, closing, decrypt_serial, load_voter};
+use crate::voting::balloting::paper::{decrypt_serial, load_voter};
 use crate::voting::convening::polls::{LockedPoll, Poll};
 use crate::{CommunityAccess, Context, OptionExt, Result};
 
@@ -39,13 +39,8 @@ pub(super) fn add(
     audit::record_in_community(ctx, access, Action::EnvelopePending, &entry.poll_id, &details)
 }
 
-/// Lists the pending envelopes, while the log still accepts envelopes.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<Standing>> {
-    if !closing::accepts_envelopes(ctx, poll)? {
-        return Ok(Vec::new());
-    }
-    check_teller_or_chair(ctx, access, poll)?;
-
+/// Lists the pending envelopes.
+pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Standing>> {
     let mut entries = envelope::entries(ctx.conn, &poll.row.id)?;
     entries.dedup_by(|one, other| one.paper_id == other.paper_id);
 

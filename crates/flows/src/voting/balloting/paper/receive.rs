@@ -18,9 +18,7 @@ use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::clock;
 use crate::base::prelude::*;
 use crate::voting::balloting::paper::reissue::{self, Rival};
-use crate::voting::balloting::paper::{
-    check_teller, closing, find, load_voter, replacement, wrong_phase_error,
-};
+use crate::voting::balloting::paper::{check_teller, closing, find, load_voter, replacement};
 use crate::voting::balloting::{casting, mandates, opening};
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{LockedPoll, Poll};
@@ -94,13 +92,14 @@ impl Envelope {
         verdict: Verdict,
     ) -> Result<ReceivedPaper> {
         let voter = load_voter(ctx, poll, self.number)?;
+        let owners = casting::holders::load_expected_owners(ctx, &poll.row.community_id, &voter)?;
         Ok(ReceivedPaper {
             number: self.number,
             unit: opening::to_address(&voter),
             verdict,
             ballot: poll.ballot(),
             is_voting_open: poll.phase() == Phase::Open && !is_late(poll, ctx.now),
-            owner_note: casting::holders::describe_change(ctx, &poll.row.community_id, &voter)?,
+            owner_note: owners.describe_change(),
             scanned: None,
         })
     }
@@ -195,9 +194,7 @@ pub fn receive(
     envelope: EnvelopeVerdict,
 ) -> Result<ReceivedPaper> {
     let caller = check_teller(ctx, access, poll)?;
-    if !matches!(poll.phase(), Phase::Open | Phase::Closed) {
-        return Err(wrong_phase_error(poll));
-    }
+    poll.check_phase(Phase::Open..=Phase::Closed)?;
     if paper::find_count(ctx.conn, &poll.row.id)?.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
@@ -247,10 +244,8 @@ pub(super) fn record_return(
         Verdict::Invalid(reason)
     } else {
         let mandate = check_acceptable(ctx, poll, row, &voter, envelope, delayed_record.as_ref())?;
-        let credential_text = voter.point.clone().or_inconsistent(
-            Entity::part(&poll.row.id, "voter", voter.number),
-            "has no credential",
-        )?;
+        let entity = Entity::part(&poll.row.id, "voter", voter.number);
+        let credential_text = voter.point.clone().or_inconsistent(entity, "has no credential")?;
         let credential = credential_text.parse().or_internal("a credential that is no point")?;
 
         // Lock the log first, so that a concurrent electronic ballot is logged entirely before or
@@ -345,7 +340,7 @@ pub(super) fn check_acceptable(
     if delayed_record.is_some_and(|record| issued_at > record.entry.received) {
         return Err(Refusal::PaperAfterSeal.into());
     }
-    casting::holders::check_may_vote(ctx, &poll.row.community_id, voter)?;
+    casting::holders::load_expected_owners(ctx, &poll.row.community_id, voter)?.check_may_vote()?;
 
     let arrived_at = delayed_record.map_or(ctx.now, DelayedRecord::latest_arrival);
     mandates::find_for_envelope(ctx, poll, voter.number, envelope, arrived_at)

@@ -119,17 +119,8 @@ impl Background {
     }
 }
 
-/// Lists the rejected envelopes by voter, while the log still accepts envelopes.
-pub fn list(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-) -> Result<Vec<Rejection>> {
-    if !closing::accepts_envelopes(ctx, poll)? {
-        return Ok(Vec::new());
-    }
-    check_teller_or_chair(ctx, access, poll)?;
-
+/// Lists the rejected envelopes by voter.
+pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Rejection>> {
     let background = Background::load(ctx, poll)?;
     let mut rejections = Vec::new();
     for row in paper::list_uncounted(ctx.conn, &poll.row.id)? {

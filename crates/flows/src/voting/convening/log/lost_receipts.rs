@@ -86,12 +86,8 @@ impl SignedReceipt {
         }
 
         lost_receipt::add_pending_receipt(ctx.conn, poll, &digest, &self.text)?;
-        restoration::record_signed_size(
-            ctx.conn,
-            poll,
-            to_i64(self.index.saturating_add(1))?,
-            None,
-        )?;
+        let size = to_i64(self.index.saturating_add(1))?;
+        restoration::record_signed_size(ctx.conn, poll, size, None)?;
         Ok(None)
     }
 }

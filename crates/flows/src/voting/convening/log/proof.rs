@@ -152,22 +152,16 @@ pub(super) fn range_root(
     if count > TILE_SIZE {
         let full_tiles = range.start.div_euclid(TILE_SIZE)..range.end.div_euclid(TILE_SIZE);
         remaining_range.start = full_tiles.end.saturating_mul(TILE_SIZE);
-        parts = parse_hashes(&log::tile_roots(
-            conn,
-            poll,
-            to_i64(full_tiles.start)?..to_i64(full_tiles.end)?,
-        )?)?;
+        let range = to_i64(full_tiles.start)?..to_i64(full_tiles.end)?;
+        parts = parse_hashes(&log::tile_roots(conn, poll, range)?)?;
         if u64::try_from(parts.len()) != Ok(full_tiles.end.saturating_sub(full_tiles.start)) {
             return Err(inconsistent(poll, "has a gap in its log"));
         }
     }
 
     if !remaining_range.is_empty() {
-        let hashes = parse_hashes(&log::hashes(
-            conn,
-            poll,
-            to_i64(remaining_range.start)?..to_i64(remaining_range.end)?,
-        )?)?;
+        let range = to_i64(remaining_range.start)?..to_i64(remaining_range.end)?;
+        let hashes = parse_hashes(&log::hashes(conn, poll, range)?)?;
         if u64::try_from(hashes.len())
             != Ok(remaining_range.end.saturating_sub(remaining_range.start))
         {

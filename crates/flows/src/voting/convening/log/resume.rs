@@ -123,12 +123,8 @@ pub(super) fn record_lost_checkpoint(
     poll: &PollId,
     checkpoint: &Checkpoint,
 ) -> Result<()> {
-    Ok(restoration::record_signed_size(
-        ctx.conn,
-        poll,
-        to_i64(checkpoint.size)?,
-        Some(&checkpoint.root.to_string()),
-    )?)
+    let size = to_i64(checkpoint.size)?;
+    Ok(restoration::record_signed_size(ctx.conn, poll, size, Some(&checkpoint.root.to_string()))?)
 }
 
 /// Stores the loss that a checkpoint or receipt proves, without resuming any log. If there are
@@ -320,10 +316,8 @@ pub(super) fn append_losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> 
     for row in restoration::list(ctx.conn, poll)?.into_iter().filter(|row| row.lost_idx.is_none()) {
         let Some(loss) = to_loss(&row, 0)? else { continue };
         let appended = append(ctx, poll, Entry::Notice { sha256: loss.digest() })?;
-        restoration::record_lost_entries(
-            ctx.conn,
-            &RestoredLog { lost_idx: Some(to_i64(appended.leaf.index)?), ..row },
-        )?;
+        let restored = RestoredLog { lost_idx: Some(to_i64(appended.leaf.index)?), ..row };
+        restoration::record_lost_entries(ctx.conn, &restored)?;
     }
     lost_receipts::log_pending_receipts(ctx, poll)
 }

@@ -10,8 +10,8 @@ use crate::accounts::audit::{self, Action};
 use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::convening::nominations::duplicates::is_duplicate;
-use crate::voting::convening::nominations::entry::lock_nomination_or_form;
-use crate::voting::convening::nominations::offices::{RollPerson, find_staff};
+use crate::voting::convening::nominations::entry::{Target, lock_nomination_or_form};
+use crate::voting::convening::nominations::offices::{RollPerson, find_offices};
 use crate::voting::convening::nominations::{
     Content, Row, StoredNomination, address_for_form, build_circumstances, convert_refusal,
     is_on_roll,
@@ -115,9 +115,8 @@ pub(super) fn admit(
     let roll_phones = rolls::list_phones(ctx, community, &holder.key)?;
     let phones: Vec<_> = content.phone.iter().cloned().chain(roll_phones).collect();
     let phone = phones.first().cloned();
-    let staff = find_staff(ctx, community, &[RollPerson::new(&holder.key, &holder.name, phones)])?;
-    let offices: Vec<_> = staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
-    let account = staff.into_iter().next().map(|member| member.account);
+    let nominee = RollPerson::new(&holder.key, &holder.name, phones);
+    let (account, offices) = find_offices(ctx, community, nominee)?;
 
     let is_owner = is_on_roll(ctx, poll, &unit, &holder.key)?;
     let mut circumstances = build_circumstances(ctx, poll, is_owner, &offices)?;
@@ -141,12 +140,10 @@ pub(super) fn admit(
 pub fn dismiss_form(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
     reason: &str,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock_nomination_or_form(ctx, access, target)?;
     if !stored.is_unchecked_form() {
         return Err(Refusal::FormChecked.into());
     }
@@ -159,6 +156,6 @@ pub fn dismiss_form(
     stored.save_content(ctx, content)?;
 
     let details = [("poll", poll.row.id.as_str().into())];
-    audit::record_in_community(ctx, access, Action::FormDismissed, id, &details)?;
+    audit::record_in_community(ctx, access, Action::FormDismissed, target.id, &details)?;
     Ok(stored)
 }

@@ -146,12 +146,8 @@ fn copy_nomination(
     let copy_id: NominationId = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {
         if include_photo(&photo.digest) {
-            files::copy(
-                ctx,
-                Owner(Kind::Nomination, &stored.row.id),
-                &photo,
-                Owner(Kind::Nomination, &copy_id),
-            )?;
+            let original = Owner(Kind::Nomination, &stored.row.id);
+            files::copy(ctx, original, &photo, Owner(Kind::Nomination, &copy_id))?;
         }
     }
 

@@ -15,7 +15,7 @@ use crate::owners::rolls::version::NamedHolder;
 use crate::voting::convening::nominations::admission::admit;
 use crate::voting::convening::nominations::duplicates::withdraw_superseded;
 use crate::voting::convening::nominations::offices::{
-    RollPerson, find_staff, is_nominee, is_sitting,
+    RollPerson, find_offices, find_staff, is_nominee, is_sitting,
 };
 use crate::voting::convening::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, NomineeNames, StoredNomination,
@@ -64,11 +64,8 @@ fn list_recommenders(
             .find(|voter| voter.number == *number)
             .ok_or(Refusal::Recommenders)?;
         for holder in voter.holders.iter().filter_map(|position| stored.holder_key(*position)) {
-            people.push(RollPerson::new(
-                holder,
-                "",
-                rolls::list_phones(ctx, &poll.row.community_id, holder)?,
-            ));
+            let phones = rolls::list_phones(ctx, &poll.row.community_id, holder)?;
+            people.push(RollPerson::new(holder, "", phones));
         }
     }
 
@@ -115,10 +112,7 @@ pub fn record_nomination(
         return Err(Refusal::SittingMember.into());
     }
 
-    let matching_staff = find_staff(ctx, community, &[nominee])?;
-    let offices: Vec<_> =
-        matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
-    let account = matching_staff.into_iter().next().map(|member| member.account);
+    let (account, offices) = find_offices(ctx, community, nominee)?;
     let recommenders = list_recommenders(ctx, &poll, &origin)?;
     let recommenders = find_staff(ctx, community, &recommenders)?;
     let involved_staff = account
@@ -146,15 +140,28 @@ pub fn record_nomination(
     Ok(created)
 }
 
+/// The nomination that staff want to change, with the version that they last read.
+#[derive(Clone, Copy)]
+pub struct Target<'t> {
+    pub poll: &'t PollId,
+    pub id: &'t NominationId,
+    pub version: i64,
+}
+
+impl Target<'_> {
+    fn load(self, ctx: &mut Context<'_>, poll: &Poll) -> Result<StoredNomination> {
+        let stored = load(ctx, poll, self.id)?;
+        if stored.row.version == self.version { Ok(stored) } else { Err(Refusal::Stale.into()) }
+    }
+}
+
 /// Like [`lock_nomination_or_form`], but refuses a form whose sender no reviewer has seen.
 pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
 ) -> Result<(StoredNomination, LockedPoll)> {
-    let (stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
+    let (stored, poll) = lock_nomination_or_form(ctx, access, target)?;
     if stored.is_unchecked_form() {
         return Err(Refusal::NotIdentified.into());
     }
@@ -166,15 +173,10 @@ pub(super) fn lock(
 pub(super) fn lock_nomination_or_form(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
 ) -> Result<(StoredNomination, LockedPoll)> {
-    let poll = polls::lock(ctx, access, poll)?;
-    let stored = load(ctx, &poll, id)?;
-    if stored.row.version != version {
-        return Err(Refusal::Stale.into());
-    }
+    let poll = polls::lock(ctx, access, target.poll)?;
+    let stored = target.load(ctx, &poll)?;
 
     let reviewer = poll.identify(ctx, &access.caller().account)?;
     let nominees = NomineeNames::load(ctx, &poll)?;
@@ -191,17 +193,15 @@ pub(super) fn lock_nomination_or_form(
     Ok((stored, poll))
 }
 
-/// Fails if the nomination has changed since `version`. This is called before the server reads an
+/// Fails if the nomination has changed since it was read. This is called before the server reads an
 /// uploaded photo.
 pub fn check_unchanged(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
 ) -> Result<()> {
-    let poll = polls::load(ctx, access, poll)?;
-    if load(ctx, &poll, id)?.row.version == version { Ok(()) } else { Err(Refusal::Stale.into()) }
+    let poll = polls::load(ctx, access, target.poll)?;
+    target.load(ctx, &poll).map(drop)
 }
 
 /// Records that a staff member checked the nominee's identity document. For a recommendation, it
@@ -211,12 +211,10 @@ pub fn check_unchanged(
 pub fn record_id_check(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
     signed: Option<&FormInput>,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock_nomination_or_form(ctx, access, target)?;
     if stored.is_unchecked_form() {
         let phase = phase_for_nominees(&poll);
         stored.content()?.nomination.check_editable(phase).map_err(convert_refusal)?;
@@ -233,13 +231,8 @@ pub fn record_id_check(
         let input = signed.ok_or(Refusal::NoConsent)?;
         let previous = content.nomination.form().clone();
         let form = input.to_form(&previous.name, &previous.unit, previous.photo);
-        let offices = find_staff(
-            ctx,
-            access.community(),
-            &[RollPerson::of_nomination(&stored.row.holder, &content)],
-        )?;
-        let offices: Vec<_> =
-            offices.iter().flat_map(|member| member.offices.iter().copied()).collect();
+        let nominee = RollPerson::of_nomination(&stored.row.holder, &content);
+        let (_, offices) = find_offices(ctx, access.community(), nominee)?;
         let circumstances = build_circumstances(ctx, &poll, true, &offices)?;
         content.nomination =
             content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
@@ -250,13 +243,8 @@ pub fn record_id_check(
     stored.save_content(ctx, content)?;
     withdraw_superseded(ctx, &poll, &stored)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::NomineeIdentified,
-        &stored.row.id,
-        &[("poll", poll.row.id.as_str().into())],
-    )?;
+    let details = [("poll", poll.row.id.as_str().into())];
+    audit::record_in_community(ctx, access, Action::NomineeIdentified, &stored.row.id, &details)?;
     Ok(stored)
 }
 
@@ -264,25 +252,18 @@ pub fn record_id_check(
 pub fn replace_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
     photo: &SanitisedFile,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock(ctx, access, target)?;
     let content = stored.content()?;
     if content.identified.by_code || content.is_sent_without_code {
         return Err(Refusal::NomineeOnly.into());
     }
 
     stored.set_photo(ctx, &poll, photo)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::NominationChanged,
-        &stored.row.id,
-        &[("poll", poll.row.id.as_str().into())],
-    )?;
+    let details = [("poll", poll.row.id.as_str().into())];
+    audit::record_in_community(ctx, access, Action::NominationChanged, &stored.row.id, &details)?;
     Ok(stored)
 }
 
@@ -294,11 +275,9 @@ pub fn replace_photo(
 pub fn record_paper_withdrawal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock(ctx, access, target)?;
     let mut content = stored.content()?;
     if content.identified.by_code {
         return Err(Refusal::NomineeOnly.into());

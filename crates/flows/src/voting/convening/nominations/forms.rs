@@ -16,8 +16,8 @@ use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::voting::convening::nominations::{
-    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination, build_row,
-    check_nominations_open, circumstances_without_offices, convert_refusal,
+    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
+    build_circumstances, build_row, check_nominations_open, convert_refusal,
 };
 use crate::voting::convening::polls::{self, Poll};
 
@@ -52,7 +52,7 @@ pub fn submit_form(
 
     let form = sent.to_form()?;
     let phone = fields::contact_phone(sent.phone.as_ref())?;
-    let circumstances = circumstances_without_offices(ctx, &poll, true)?;
+    let circumstances = build_circumstances(ctx, &poll, true, &[])?;
     let unchecked = Nomination::new(Origin::SelfNominated, Vec::new(), form, circumstances)
         .map_err(convert_refusal)?;
 

@@ -31,8 +31,8 @@ pub(crate) use carry::{
 pub use eligibility::{DoubtedCandidate, RollDoubt};
 pub(crate) use eligibility::{check_candidates, follow_roll, list_doubts, trace_candidate};
 pub use entry::{
-    PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal,
-    replace_photo,
+    PaperNomination, Target, check_unchanged, record_id_check, record_nomination,
+    record_paper_withdrawal, replace_photo,
 };
 pub(crate) use forms::delete_form_photos;
 pub use forms::{FormCounts, SentForm, count_forms, submit_form};
@@ -377,7 +377,7 @@ impl StoredNomination {
         let file = files::save(ctx, &poll.row.community_id, owner, photo, None)?;
         let digest = file.digest.parse().or_corrupt("files.digest")?;
         let form = Form { photo: Some(digest), ..content.nomination.form().clone() };
-        let circumstances = circumstances_without_offices(ctx, poll, true)?;
+        let circumstances = build_circumstances(ctx, poll, true, &[])?;
         content.nomination =
             content.nomination.amend(form, circumstances).map_err(convert_refusal)?;
         self.save_content(ctx, content)
@@ -453,15 +453,7 @@ fn check_nominations_open(poll: &Poll) -> Result<(), Refusal> {
     }
 }
 
-/// Builds the input for the nomination rules, without checking which offices the nominee holds.
-fn circumstances_without_offices(
-    ctx: &Context<'_>,
-    poll: &Poll,
-    on_roll: bool,
-) -> Result<Circumstances<'static>> {
-    build_circumstances(ctx, poll, on_roll, &[])
-}
-
+/// Builds the input for the nomination rules.
 fn build_circumstances<'o>(
     ctx: &Context<'_>,
     poll: &Poll,

@@ -21,11 +21,10 @@ use crate::owners::pass::Owner;
 use crate::owners::rolls;
 use crate::voting::convening::nominations::carry::{follow_restarts, withdraw_from_restarts};
 use crate::voting::convening::nominations::duplicates::withdraw_superseded;
-use crate::voting::convening::nominations::offices::{RollPerson, find_staff};
+use crate::voting::convening::nominations::offices::{RollPerson, find_offices};
 use crate::voting::convening::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, SentForm, StoredNomination,
-    build_circumstances, check_nominations_open, circumstances_without_offices, convert_refusal,
-    is_on_roll,
+    build_circumstances, check_nominations_open, convert_refusal, is_on_roll,
 };
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 
@@ -67,10 +66,7 @@ pub fn self_nominate(
     let identity = identity.validate()?;
     let form =
         input.to_form(&typed::name(&identity.name), &super::address_for_form(&identity.unit), None);
-    let missing = form.lacks(circumstances_without_offices(ctx, &poll, true)?.today, true);
-    if !missing.is_empty() {
-        return Err(convert_refusal(NominationRefusal::Lacks(missing)));
-    }
+    check_complete(ctx, &poll, &form)?;
 
     let community = poll.row.community_id.clone();
     let subject = identity.subject(&poll.row.id);
@@ -79,6 +75,15 @@ pub fn self_nominate(
     match identity.check_code(ctx, scope, challenge, code)? {
         Ok((owner, phone)) => Ok(Ok(add_self_nomination(ctx, &poll, &owner, Some(phone), input)?)),
         Err(refusal) => Ok(Err(refusal)),
+    }
+}
+
+fn check_complete(ctx: &Context<'_>, poll: &Poll, form: &Form) -> Result<()> {
+    let missing = form.lacks(build_circumstances(ctx, poll, true, &[])?.today, true);
+    if missing.is_empty() {
+        Ok(())
+    } else {
+        Err(convert_refusal(NominationRefusal::Lacks(missing)))
     }
 }
 
@@ -91,11 +96,8 @@ pub(super) fn add_self_nomination(
     input: &FormInput,
 ) -> Result<NominationCredentials> {
     let community = &poll.row.community_id;
-    let matching_staff =
-        find_staff(ctx, community, &[RollPerson::new(holder, name, phone.clone())])?;
-    let offices: Vec<_> =
-        matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
-    let account = matching_staff.into_iter().next().map(|member| member.account);
+    let nominee = RollPerson::new(holder, name, phone.clone());
+    let (account, offices) = find_offices(ctx, community, nominee)?;
 
     let form = input.to_form(name, &super::address_for_form(unit), None);
     let is_owner_on_roll = is_on_roll(ctx, poll, unit, holder)?;
@@ -152,14 +154,8 @@ fn record_audit(
     stored: &StoredNomination,
     action: Action,
 ) -> Result<()> {
-    audit::record(
-        ctx,
-        &poll.row.community_id,
-        None,
-        action,
-        &stored.row.id,
-        &[("poll", poll.row.id.as_str().into())],
-    )
+    let details = [("poll", poll.row.id.as_str().into())];
+    audit::record(ctx, &poll.row.community_id, None, action, &stored.row.id, &details)
 }
 
 /// Sends a code to a recommended person's phone number on the roll. They need it to accept the
@@ -197,10 +193,7 @@ pub fn accept_recommendation(
 
     let previous = content.nomination.form();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
-    let missing = form.lacks(circumstances_without_offices(ctx, &poll, true)?.today, true);
-    if !missing.is_empty() {
-        return Err(convert_refusal(NominationRefusal::Lacks(missing)));
-    }
+    check_complete(ctx, &poll, &form)?;
 
     let community = poll.row.community_id.clone();
     let scope =
@@ -229,9 +222,7 @@ pub(super) fn save_consent(
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
 
     let nominee = RollPerson::new(&stored.row.holder, &previous.name, phone.clone());
-    let matching_staff = find_staff(ctx, &poll.row.community_id, &[nominee])?;
-    let offices: Vec<_> =
-        matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
+    let (_, offices) = find_offices(ctx, &poll.row.community_id, nominee)?;
     let circumstances = build_circumstances(ctx, poll, true, &offices)?;
 
     content.nomination =
@@ -313,7 +304,7 @@ fn resubmit(
     mut content: Content,
     form: Form,
 ) -> Result<()> {
-    let circumstances = circumstances_without_offices(ctx, poll, true)?;
+    let circumstances = build_circumstances(ctx, poll, true, &[])?;
     content.nomination = content.nomination.amend(form, circumstances).map_err(convert_refusal)?;
     content.removal = None;
     content.dismissal = None;

@@ -125,6 +125,17 @@ pub(super) fn find_staff(
     Ok(matching_staff)
 }
 
+/// Returns the nominee's staff account, if any, and the offices that they would have to give up.
+pub(super) fn find_offices(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    nominee: RollPerson,
+) -> Result<(Option<AccountId>, Vec<Office>)> {
+    let staff = find_staff(ctx, community, &[nominee])?;
+    let account = staff.first().map(|member| member.account.clone());
+    Ok((account, staff.into_iter().flat_map(|member| member.offices).collect()))
+}
+
 pub(super) fn is_active(stored: &StoredNomination) -> bool {
     matches!(
         stored.row.standing,
@@ -140,12 +151,9 @@ pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId
         if stored.row.account_id.as_ref() == Some(account) {
             return Ok(true);
         }
-        nominees.extend(
-            stored
-                .content
-                .as_ref()
-                .map(|content| RollPerson::of_nomination(&stored.row.holder, content)),
-        );
+        if let Some(content) = &stored.content {
+            nominees.push(RollPerson::of_nomination(&stored.row.holder, content));
+        }
     }
     if nominees.is_empty() {
         return Ok(false);

@@ -23,7 +23,7 @@ use crate::voting::convening::nominations::eligibility::{
     DoubtedCandidate, TracedNomination, check_candidates, list_doubts, trace,
 };
 use crate::voting::convening::nominations::offices::RollPerson;
-use crate::voting::convening::nominations::{circumstances_without_offices, load_all};
+use crate::voting::convening::nominations::{build_circumstances, load_all};
 use crate::voting::convening::polls::{self, Poll};
 
 pub(super) struct AcceptedCandidate {
@@ -41,7 +41,7 @@ pub(super) fn accepted_candidates(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<(Vec<AcceptedCandidate>, u32)> {
-    let today = circumstances_without_offices(ctx, poll, true)?.today;
+    let today = build_circumstances(ctx, poll, true, &[])?.today;
     let mut candidates = Vec::new();
     let mut undecided = 0_u32;
     for stored in load_all(ctx, poll)?.iter().filter(|stored| stored.content.is_some()) {
@@ -228,13 +228,8 @@ pub fn announce_draw(
     };
     candidate_draw::add(ctx.conn, &row)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::DrawAnnounced,
-        &row.poll_id,
-        &[("seq", row.seq.into())],
-    )?;
+    let details = [("seq", row.seq.into())];
+    audit::record_in_community(ctx, access, Action::DrawAnnounced, &row.poll_id, &details)?;
     CandidateDraw::from_row(row)
 }
 
@@ -262,13 +257,8 @@ pub fn enter_seed(
         return Err(Refusal::DrawMissing.into());
     }
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::DrawSeeded,
-        &poll.row.id,
-        &[("seq", last.row.seq.into())],
-    )?;
+    let details = [("seq", last.row.seq.into())];
+    audit::record_in_community(ctx, access, Action::DrawSeeded, &poll.row.id, &details)?;
     list_draws(ctx, &poll)?.pop().or_inconsistent(&poll, "has no draw of lots")
 }
 

@@ -24,7 +24,7 @@ use crate::voting::convening::nominations::duplicates::{
     self, check_accepted_once, withdraw_superseded,
 };
 use crate::voting::convening::nominations::eligibility::{RollDoubt, find_doubt, trace};
-use crate::voting::convening::nominations::entry::{lock, lock_nomination_or_form};
+use crate::voting::convening::nominations::entry::{Target, lock, lock_nomination_or_form};
 use crate::voting::convening::nominations::offices::{
     RollPerson, SeatRemark, find_seat_remark, find_staff, is_sitting,
 };
@@ -164,13 +164,8 @@ pub fn get_details(
 ) -> Result<NominationDetails> {
     let poll = polls::load(ctx, access, poll)?;
     let stored = load(ctx, &poll, id)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtNomination,
-        id,
-        &[("poll", poll.row.id.as_str().into())],
-    )?;
+    let details = [("poll", poll.row.id.as_str().into())];
+    audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &details)?;
 
     let person = stored
         .content
@@ -268,13 +263,11 @@ fn check_reviews_have_begun(ctx: &Context<'_>, poll: &polls::Poll) -> Result<()>
 pub fn review(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
     input: ReviewInput<'_>,
 ) -> Result<StoredNomination> {
     let ReviewInput { accepts, reasons, note, saw_document } = input;
-    let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock_nomination_or_form(ctx, access, target)?;
     check_reviews_have_begun(ctx, &poll)?;
 
     let needs_document =
@@ -291,7 +284,7 @@ pub fn review(
     if saw_document && !content.identified.by_document.contains(account) {
         content.identified.add_witness(ctx, &poll, account)?;
         let details = [("poll", poll.row.id.as_str().into())];
-        audit::record_in_community(ctx, access, Action::NomineeIdentified, id, &details)?;
+        audit::record_in_community(ctx, access, Action::NomineeIdentified, target.id, &details)?;
     }
 
     let reasons =
@@ -326,11 +319,8 @@ pub fn review(
         content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
     let reviewer = poll.identify(ctx, account)?;
     for earlier in earlier_reviews {
-        let first = poll.identify_at(
-            ctx,
-            &AccountId::new(&earlier.by.0),
-            Timestamp::from_millis(earlier.at),
-        )?;
+        let reviewed_at = Timestamp::from_millis(earlier.at);
+        let first = poll.identify_at(ctx, &AccountId::new(&earlier.by.0), reviewed_at)?;
         TwoPeople::new(first, reviewer.clone(), Refusal::Review(ReviewRefusal::Twice))?;
     }
     if accepts {
@@ -367,11 +357,9 @@ pub fn review(
 pub fn reset_reviews(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock(ctx, access, target)?;
     let mut content = stored.content()?;
     let reviews = content.nomination.reviews().iter();
     let rejections = reviews.filter(|review| review.verdict != Verdict::Accept).count();
@@ -380,13 +368,9 @@ pub fn reset_reviews(
     content.removal = None;
     stored.save_content(ctx, content)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::NominationReopened,
-        &stored.row.id,
-        &[("poll", poll.row.id.as_str().into()), ("discarded_rejections", rejections.into())],
-    )?;
+    let details =
+        [("poll", poll.row.id.as_str().into()), ("discarded_rejections", rejections.into())];
+    audit::record_in_community(ctx, access, Action::NominationReopened, &stored.row.id, &details)?;
     Ok(stored)
 }
 

@@ -18,7 +18,7 @@ use crate::voting::convening::nominations::StoredNomination;
 use crate::voting::convening::nominations::eligibility::{
     RollDoubt, find_doubt, find_holding_by_key, trace,
 };
-use crate::voting::convening::nominations::entry::lock;
+use crate::voting::convening::nominations::entry::{Target, lock};
 use crate::voting::convening::nominations::order::check_list_editable;
 
 text_enum! {
@@ -30,12 +30,10 @@ text_enum! {
 pub fn remove_nominee(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
     cause: RemovalCause,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock(ctx, access, target)?;
     check_list_editable(&poll)?;
     if matches!(stored.row.standing, NominationStatus::Rejected | NominationStatus::Withdrawn) {
         return Err(Refusal::StruckAlready.into());
@@ -104,13 +102,11 @@ fn has_merged_identity(
 pub fn match_nominee(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &PollId,
-    id: &NominationId,
-    version: i64,
+    target: Target<'_>,
     address: &UnitAddress,
     name: &str,
 ) -> Result<StoredNomination> {
-    let (stored, poll) = lock(ctx, access, poll, id, version)?;
+    let (stored, poll) = lock(ctx, access, target)?;
     let address = claims::validate_unit(address)?;
     let name = fields::line("name", name, 60)?;
     if find_doubt(ctx, &poll, &stored)? != Some(RollDoubt::NotOnRoll) {

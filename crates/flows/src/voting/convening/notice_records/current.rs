@@ -49,17 +49,13 @@ pub(crate) fn find_current_notice(
 ) -> Result<Option<CurrentNotice>> {
     let Some((kind, digest)) = current_publication(poll) else { return Ok(None) };
     let mut current = CurrentNotice::new(kind);
-    let mut after = String::new();
-    loop {
-        let page = rows::page(ctx.conn, &poll.row.id, true, &after, 100)?;
-        let Some(last) = page.last() else { return Ok(Some(current)) };
-        after = last.id.to_string();
-        for row in page.into_iter().filter(|row| row.kind == kind) {
-            let notice = Notice::from_row(ctx, row)?;
-            let Some(summary) = posting_summary(ctx, &notice, ctx.now)? else { continue };
-            current.add(&notice, digest, summary);
-        }
+    let frozen = rows::page(ctx.conn, &poll.row.id, true, "", i64::MAX)?;
+    for row in frozen.into_iter().filter(|row| row.kind == kind) {
+        let notice = Notice::from_row(ctx, row)?;
+        let Some(summary) = posting_summary(ctx, &notice, ctx.now)? else { continue };
+        current.add(&notice, digest, summary);
     }
+    Ok(Some(current))
 }
 
 /// Loads the meeting notices of the announced polls in two queries.
@@ -84,11 +80,8 @@ pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) ->
         for notice in notices.iter().filter(|notice| notice.row.poll_id == poll.row.id) {
             let Some(digest) = notice.digest()? else { continue };
             let entries = postings.remove(&notice.row.id).unwrap_or_default();
-            current.add(
-                notice,
-                package,
-                summarize_postings(entries, digest, &notice.places, ctx.now)?,
-            );
+            let summary = summarize_postings(entries, digest, &notice.places, ctx.now)?;
+            current.add(notice, package, summary);
         }
         poll.notice = Some(current);
     }

@@ -123,6 +123,16 @@ pub fn page(ctx: &mut Context<'_>, poll: &Poll, after: &str, limit: i64) -> Resu
     page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
 }
 
+pub(crate) fn find_newest_frozen(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    kind: Kind,
+) -> Result<Option<Notice>> {
+    let mut notices = page(ctx, poll, "", i64::MAX)?;
+    notices.retain(|notice| notice.text.kind == kind && notice.row.frozen_at.is_some());
+    Ok(notices.into_iter().max_by_key(|notice| notice.row.frozen_at))
+}
+
 pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &NoticeId) -> Result<Notice> {
     let row = rows::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     Notice::from_row(ctx, row)
@@ -140,15 +150,7 @@ pub fn posting_summary(
 }
 
 pub(crate) fn load_postings(ctx: &mut Context<'_>, notice: &Notice) -> Result<Vec<rows::Posting>> {
-    let mut entries = Vec::new();
-    let mut after = String::new();
-    loop {
-        let page = rows::postings(ctx.conn, &notice.row.id, &after, 500)?;
-        let Some(last) = page.last() else { break };
-        after = last.id.to_string();
-        entries.extend(page);
-    }
-    Ok(entries)
+    Ok(rows::postings(ctx.conn, &notice.row.id, "", i64::MAX)?)
 }
 
 /// Summarises where and for how long a notice was posted. `entries` must hold all of its postings,
@@ -170,12 +172,8 @@ fn summarize_postings(
             at: row.at.as_millis(),
         })
     };
-    Ok(posting::hung(
-        &entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?,
-        digest,
-        places,
-        until.as_millis(),
-    ))
+    let postings = entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?;
+    Ok(posting::hung(&postings, digest, places, until.as_millis()))
 }
 
 /// The first and last day for nominations, from the newest frozen call for candidates.
@@ -183,12 +181,7 @@ pub(crate) fn find_nomination_dates(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<(Date, Date)>> {
-    let calls = page(ctx, poll, "", i64::MAX)?
-        .into_iter()
-        .filter(|notice| notice.text.kind == Kind::CallForCandidates);
-    let latest_call = calls
-        .filter(|notice| notice.row.frozen_at.is_some())
-        .max_by_key(|notice| notice.row.frozen_at);
+    let latest_call = find_newest_frozen(ctx, poll, Kind::CallForCandidates)?;
     Ok(latest_call.and_then(|notice| notice.text.window).map(|window| (window.from, window.until)))
 }
 

@@ -1,7 +1,7 @@
 //! Creates polls and changes their questions until the announcement.
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::{Course, CourseRefusal};
+use yepiao_assembly::course::Course;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_assembly::pasted::{clean_document, clean_line, clean_text};
 use yepiao_election::credential::base58_character;
@@ -193,13 +193,8 @@ pub fn create(
     super::link_petition(ctx, &mut poll, petition)?;
     super::agenda::save_agenda(ctx, &poll)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Entry::PollBegun,
-        &poll.row.id,
-        &[("rules", poll.rules.digest().to_string().into())],
-    )?;
+    let details = [("rules", poll.rules.digest().to_string().into())];
+    audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
     Ok(poll)
 }
 
@@ -228,9 +223,7 @@ pub fn update(
     poll: &mut LockedPoll,
     content: PollContent,
 ) -> Result<()> {
-    if poll.phase() >= Phase::Announced {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
+    poll.check_phase(..Phase::Announced)?;
 
     super::origin::set_convener(ctx, access, poll, content.convener)?;
     super::link_petition(ctx, poll, content.petition.clone())?;
@@ -239,13 +232,8 @@ pub fn update(
 
     save(ctx, poll)?;
     super::agenda::save_agenda(ctx, poll)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Entry::PollChanged,
-        &poll.row.id,
-        &[("version", poll.row.version.into())],
-    )
+    let details = [("version", poll.row.version.into())];
+    audit::record_in_community(ctx, access, Entry::PollChanged, &poll.row.id, &details)
 }
 
 /// Validates texts and questions against the poll's rules and stores them in `poll`. Also checks
@@ -281,12 +269,8 @@ fn set_content(
 
     term_guards::link_recalls(ctx, poll)?;
     term_guards::check_not_recalled(ctx, poll, &access.caller().account)?;
-    committee::note_recall_drafts(
-        ctx,
-        access,
-        &poll.row.id,
-        &committee::list_recalls(&poll.items, &poll.meaning),
-    )?;
+    let recalls = committee::list_recalls(&poll.items, &poll.meaning);
+    committee::note_recall_drafts(ctx, access, &poll.row.id, &recalls)?;
 
     let is_new_scope = content.scope != poll.scope;
     poll.scope = content.scope;

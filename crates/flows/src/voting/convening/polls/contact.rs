@@ -5,7 +5,6 @@
 //! is moved. They are printed on every slip and shown on the owners' page, so they are not
 //! encrypted. They can be changed until the result is final.
 
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::poll_contact::{self, PollContact};
 
@@ -106,17 +105,13 @@ pub fn set_contact(
     poll: &mut LockedPoll,
     contact: Contact,
 ) -> Result<()> {
-    if poll.phase() >= Phase::Final {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
+    poll.check_phase(..Phase::Final)?;
 
     let contact = contact.validate()?;
     let Contact { name, phone, place, hours, boxes } = contact.clone();
     let boxes = column::to_json(BOXES_COLUMN, &boxes)?;
-    poll_contact::set(
-        ctx.conn,
-        &PollContact { poll_id: poll.row.id.clone(), name, phone, place, hours, boxes },
-    )?;
+    let row = PollContact { poll_id: poll.row.id.clone(), name, phone, place, hours, boxes };
+    poll_contact::set(ctx.conn, &row)?;
 
     poll.contact = Some(contact);
     // Saving increments the poll's version, so clients that have the old contact reload it.

@@ -86,19 +86,16 @@ impl Corrections {
     /// The corrected list, with its differences from the published one.
     pub(super) fn list(&self, ctx: &mut Context<'_>, scope: &[Part]) -> Result<Arc<MaskedList>> {
         let Self { published, corrected } = self;
-        masked_lists::get_corrected_list(
-            ctx,
-            &format!("{}..{} {scope:?}", published.id, corrected.id),
-            |ctx| {
-                let old = rolls::load_part(ctx, &published.community_id, &published.id, scope)?;
-                let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, scope)?;
-                let masked = new.masked();
-                let digest = masked.digest().or_corrupt("rolls.masked_digest")?;
-                let changes = unknown::list_labelled_changes(&old, &new);
-                let changes = changes.into_iter().filter_map(public_part).collect();
-                Ok((unknown::label_voters(&new, masked), changes, Some(digest)))
-            },
-        )
+        let key = format!("{}..{} {scope:?}", published.id, corrected.id);
+        masked_lists::get_corrected_list(ctx, &key, |ctx| {
+            let old = rolls::load_part(ctx, &published.community_id, &published.id, scope)?;
+            let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, scope)?;
+            let masked = new.masked();
+            let digest = masked.digest().or_corrupt("rolls.masked_digest")?;
+            let changes = unknown::list_labelled_changes(&old, &new);
+            let changes = changes.into_iter().filter_map(public_part).collect();
+            Ok((unknown::label_voters(&new, masked), changes, Some(digest)))
+        })
     }
 }
 

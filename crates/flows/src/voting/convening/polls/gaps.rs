@@ -45,11 +45,8 @@ fn find_placeholders(poll: &Poll) -> Result<Vec<InvalidField>> {
     let mut errors = Vec::new();
     errors.extend(find_placeholder("/title", &poll.row.title));
     errors.extend(find_placeholder("/text", &poll.row.text));
-    collect_placeholders(
-        "/items",
-        &column::from_json::<Value>("polls.items", &poll.row.items)?,
-        &mut errors,
-    );
+    let items = column::from_json::<Value>("polls.items", &poll.row.items)?;
+    collect_placeholders("/items", &items, &mut errors);
     Ok(errors)
 }
 

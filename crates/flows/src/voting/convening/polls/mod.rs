@@ -44,6 +44,8 @@ mod term_guards;
 mod time;
 mod titles;
 
+use std::ops::RangeBounds;
+
 pub(crate) use agenda::copy_agenda;
 pub(crate) use announce::prepare_announcement;
 pub use announce::{Meeting, announce, load_announced_package};
@@ -107,8 +109,8 @@ pub use time::Announcement;
 pub(crate) use time::take_time;
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
-    Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates,
-    PeriodEvidence,
+    Act, Action, Actor, Course, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords,
+    PeriodDates, PeriodEvidence,
 };
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_assembly::role::Role as Office;
@@ -275,6 +277,24 @@ impl Poll {
 
     pub const fn phase(&self) -> Phase {
         self.course.phase()
+    }
+
+    /// Refuses unless the poll is in one of these phases.
+    pub(crate) fn check_phase(&self, allowed: impl RangeBounds<Phase>) -> Result<()> {
+        if allowed.contains(&self.phase()) { Ok(()) } else { Err(self.wrong_phase().into()) }
+    }
+
+    pub(crate) fn check_is_in(&self, phase: Phase) -> Result<()> {
+        self.check_phase(phase..=phase)
+    }
+
+    pub(crate) const fn wrong_phase(&self) -> Refusal {
+        Refusal::Course(CourseRefusal::WrongPhase(self.phase()))
+    }
+
+    /// Checks that slips and papers can be issued now: from the announcement until voting ends.
+    pub(crate) fn check_can_issue(&self) -> Result<()> {
+        self.check_phase(Phase::Announced..=Phase::Open)
     }
 
     /// Whether somebody could know the totals. Tellers can open the boxes as soon as voting has
@@ -653,14 +673,8 @@ fn transition(
         log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
     }
 
-    record_step(
-        ctx,
-        account,
-        poll,
-        StepAction::from(&action),
-        action.reason().map(str::to_owned),
-        override_reason,
-    )
+    let reason = action.reason().map(str::to_owned);
+    record_step(ctx, account, poll, StepAction::from(&action), reason, override_reason)
 }
 
 /// Moves a closed poll back to voting at the corrected time `at`.

@@ -20,6 +20,11 @@ impl Poll {
         self.phase() == Phase::Announced && self.ends_at().is_some_and(|end| end <= now)
     }
 
+    /// Builds the action that starts the voting.
+    pub(crate) fn build_opening(&self, opening: Option<OpeningSummary>) -> Action {
+        Action::Open { opening, notice_since: notice_posted_since(self).map(Timestamp::as_millis) }
+    }
+
     /// Returns the time from which owners could vote without the service. They can use a ballot box
     /// while the laptop is switched off, once the setup is locked and the ballots are issued.
     pub(crate) fn find_unattended_start(&self, ctx: &mut Context<'_>) -> Result<Option<Timestamp>> {

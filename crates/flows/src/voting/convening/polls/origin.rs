@@ -93,12 +93,8 @@ pub(super) fn record_mark(
     access: &CommunityAccess,
     poll: &mut LockedPoll,
 ) -> Result<()> {
-    let mark = relay::find_in_poll(
-        ctx,
-        access.community(),
-        &access.caller().account,
-        poll.origin.convener.into(),
-    )?;
+    let convener = poll.origin.convener.into();
+    let mark = relay::find_in_poll(ctx, access.community(), &access.caller().account, convener)?;
     poll.origin.relayed_by = poll.origin.relayed_by.or(mark);
     Ok(poll_origin::set(ctx.conn, &poll.row.id, &poll.origin)?)
 }

@@ -96,7 +96,7 @@ fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let act = Act {
         by: Actor::Schedule,
         at: poll.clamp_time(ctx.now).as_millis(),
-        action: finalize_action(Objections::default()),
+        action: Action::MakeFinal { objections: Objections::default() },
         override_reason: None,
     };
     // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
@@ -119,19 +119,14 @@ pub(crate) fn result_code(outcome: &count::Outcome) -> Digest {
 
 /// Builds the action that publishes the result, including the data that it needs.
 pub(crate) fn build_publish_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
-    let outcome = count::outcome(ctx.conn, &poll.row.id)?
-        .ok_or(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())))?;
+    let outcome = count::outcome(ctx.conn, &poll.row.id)?.ok_or_else(|| poll.wrong_phase())?;
     Ok(Action::PublishResult { certificate: result_code(&outcome) })
-}
-
-const fn finalize_action(objections: Objections) -> Action {
-    Action::MakeFinal { objections }
 }
 
 /// Builds the action that ends the objection period. It requires all objections to be answered,
 /// whatever their topic.
 pub(crate) fn load_finalize_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
-    Ok(finalize_action(steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)?))
+    Ok(Action::MakeFinal { objections: steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)? })
 }
 
 /// The deadline for objections to the published result. The result then becomes final automatically

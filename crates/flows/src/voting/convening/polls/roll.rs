@@ -50,13 +50,8 @@ pub fn publish_roll(
     attach(ctx, poll, &stored)?;
     // `waiting_rows` is 0, because an import becomes a version only after all of its rows have been
     // decided.
-    apply(
-        ctx,
-        access,
-        poll,
-        Action::PublishRoll { roll: stored.digest, waiting_rows: 0 },
-        WaiverReasons::default(),
-    )?;
+    let action = Action::PublishRoll { roll: stored.digest, waiting_rows: 0 };
+    apply(ctx, access, poll, action, WaiverReasons::default())?;
     publish_masked_roll(ctx, poll, &stored)
 }
 

@@ -111,8 +111,6 @@ pub fn check_in_scope(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) -
              This is not a mistake in the roll"
         ),
     ];
-    Err(Error::Explained(
-        Refusal::OutsideScope,
-        Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
-    ))
+    let explanation = Box::new(Explanation { messages, latest: None, fields: Vec::new() });
+    Err(Error::Explained(Refusal::OutsideScope, explanation))
 }

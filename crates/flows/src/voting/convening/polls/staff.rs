@@ -1,7 +1,7 @@
 //! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the
 //! community's staff, and they must have no interest in the outcome.
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::membership::{self, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
@@ -160,6 +160,11 @@ pub(crate) fn check_person_has_no_conflict(
     }
 }
 
+/// Refuses if the poll is counted, because its staff list is then fixed.
+pub(crate) fn check_not_counted(poll: &Poll) -> Result<()> {
+    poll.check_phase(..Phase::Counted)
+}
+
 /// Refuses a candidate, a member who faces recall in this poll, or an employee of the property
 /// company. This is enough for an appointment, because a colleague can settle mere doubts later.
 pub(crate) fn check_no_interest(
@@ -192,12 +197,8 @@ pub fn dismiss(
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     let is_member = memberships.iter().any(|held| held.role == Role::Member);
     if role == Role::Teller && !is_member && poll.phase() == Phase::Closed {
-        reactions::before_account_locked_out(
-            ctx,
-            &access.caller().account,
-            account,
-            LockOut::Removal,
-        )?;
+        let caller = &access.caller().account;
+        reactions::before_account_locked_out(ctx, caller, account, LockOut::Removal)?;
     }
 
     if !poll_staff::remove(ctx.conn, &poll.row.id, account, role)? {
@@ -226,13 +227,4 @@ pub(crate) fn dismiss_from_all_polls(
         }
     }
     Ok(())
-}
-
-/// Refuses if the poll is counted, because its staff list is then fixed.
-pub(crate) fn check_not_counted(poll: &Poll) -> Result<()> {
-    if poll.phase() < Phase::Counted {
-        Ok(())
-    } else {
-        Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into())
-    }
 }

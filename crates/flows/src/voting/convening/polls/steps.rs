@@ -73,13 +73,8 @@ pub fn go_back(
     to: Phase,
     reason: &str,
 ) -> Result<()> {
-    apply(
-        ctx,
-        access,
-        poll,
-        Action::GoBack { to, reason: clean_text(reason) },
-        WaiverReasons::default(),
-    )?;
+    let action = Action::GoBack { to, reason: clean_text(reason) };
+    apply(ctx, access, poll, action, WaiverReasons::default())?;
     super::follow_place(ctx, access, poll)
 }
 
@@ -94,13 +89,8 @@ pub fn cancel(
         return Err(Refusal::RulingNeeded.into());
     }
 
-    apply(
-        ctx,
-        access,
-        poll,
-        Action::Cancel { reason: clean_text(reason) },
-        WaiverReasons::default(),
-    )?;
+    let action = Action::Cancel { reason: clean_text(reason) };
+    apply(ctx, access, poll, action, WaiverReasons::default())?;
     follow_cancellation(ctx, poll)
 }
 

@@ -3,7 +3,6 @@
 //!
 //! Before the announcement, the list of candidates is simply published again.
 
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
 use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
@@ -62,16 +61,8 @@ pub fn remove_candidate_by_chair(
 ) -> Result<()> {
     let account = &access.caller().account;
     let name = poll.identify(ctx, account)?.name().to_owned();
-    remove_candidate(
-        ctx,
-        poll,
-        NewRemoval {
-            candidate,
-            cause,
-            reason,
-            recorded_by: Some((account, poll.origin.convener.name_chair(&name))),
-        },
-    )
+    let recorded_by = Some((account, poll.origin.convener.name_chair(&name)));
+    remove_candidate(ctx, poll, NewRemoval { candidate, cause, reason, recorded_by })
 }
 
 /// Removes a candidate from the ballot. This is allowed only until voting ends, because somebody
@@ -81,9 +72,7 @@ pub(crate) fn remove_candidate(
     poll: &LockedPoll,
     new: NewRemoval<'_>,
 ) -> Result<()> {
-    if poll.phase() < Phase::Announced {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-    }
+    poll.check_phase(Phase::Announced..)?;
     if poll.are_totals_knowable() || poll.find_missed_start(ctx)?.is_some() {
         return Err(Refusal::CountedAlready.into());
     }
@@ -152,12 +141,8 @@ fn log_candidate_removal(ctx: &mut Context<'_>, poll: &PollId, strike: &Strike) 
     let appended = log::append(ctx, poll, LogEntry::Notice { sha256 })?;
 
     let candidate = i64::try_from(strike.candidate)?;
-    Ok(candidate_strike::set_log_index(
-        ctx.conn,
-        poll,
-        candidate,
-        i64::try_from(appended.leaf.index)?,
-    )?)
+    let index = i64::try_from(appended.leaf.index)?;
+    Ok(candidate_strike::set_log_index(ctx.conn, poll, candidate, index)?)
 }
 
 /// Logs the candidate removals made before voting began. Called right after the log is started.

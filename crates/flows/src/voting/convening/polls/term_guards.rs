@@ -24,11 +24,8 @@ pub(super) fn link_recalls(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()>
     let Some(first) = recalls.first().map(|recall| recall.position) else { return Ok(()) };
     let problem = PackageProblem::CommitteeAsMatter;
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else {
-        return Err(Error::field(
-            format!("/items/{first}/subject"),
-            problem.code(),
-            problem.words(),
-        ));
+        let pointer = format!("/items/{first}/subject");
+        return Err(Error::field(pointer, problem.code(), problem.words()));
     };
 
     let mut links: Vec<(usize, &str)> = Vec::new();
@@ -149,12 +146,8 @@ pub(super) fn check_convener(
     if is_renewal || poll.revote_of().is_some() {
         committee::check_may_convene_election(ctx, access, poll.origin.convener)
     } else {
-        committee::check_may_convene(
-            ctx,
-            access,
-            poll.origin.convener,
-            committee::is_community_wide(&poll.scope),
-        )
+        let is_community_wide = committee::is_community_wide(&poll.scope);
+        committee::check_may_convene(ctx, access, poll.origin.convener, is_community_wide)
     }
 }
 

@@ -299,11 +299,8 @@ pub fn record_office_exchange(
     fields::accept_all!(office, text);
 
     if !(Timestamp::EPOCH..=ctx.now).contains(&new.at) {
-        return Err(fields::invalid_field(
-            "at",
-            "unknown",
-            ["请填今天或以前的日期", "This must be today or an earlier day"],
-        ));
+        let messages = ["请填今天或以前的日期", "This must be today or an earlier day"];
+        return Err(fields::invalid_field("at", "unknown", messages));
     }
     if new.event != OfficeEvent::Asked && find_counted_at(ctx, poll)?.is_none() {
         return Err(Refusal::NotCounted.into());
@@ -331,13 +328,8 @@ pub fn remove_office_exchange(
     }
     memo::remove(ctx.conn, id)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::DealingRemoved,
-        &poll.row.id,
-        &[("memo", id.as_str().into())],
-    )
+    let details = [("memo", id.as_str().into())];
+    audit::record_in_community(ctx, access, Action::DealingRemoved, &poll.row.id, &details)
 }
 
 /// Records that the result was filed with the authority (备案).

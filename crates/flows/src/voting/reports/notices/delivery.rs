@@ -8,7 +8,6 @@ use yepiao_assembly::notice::{Kind, Part};
 use crate::voting::balloting::doors;
 use crate::voting::balloting::doors::unreachable::DeliveryNotices;
 use crate::voting::balloting::opening::deliveries::Filter;
-use crate::voting::balloting::opening::slips;
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::reports::notices::{self, DraftRequest, DraftUpdate};
@@ -26,7 +25,7 @@ pub fn draft_delivery_notice(
     poll: &Poll,
     host: &str,
 ) -> Result<Notice> {
-    slips::check_can_issue_slips(poll)?;
+    poll.check_can_issue()?;
     let households = doors::list(ctx, access, poll, Filter::default())?;
     let index = DeliveryNotices::read(ctx, poll)?;
 

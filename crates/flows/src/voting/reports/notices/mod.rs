@@ -6,7 +6,6 @@
 //! its digests and voting dates are compared with the poll's, so that no outdated notice is posted.
 
 mod annex;
-mod candidates;
 mod credential_maker;
 mod delivery;
 mod disclosed;

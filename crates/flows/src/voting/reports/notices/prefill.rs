@@ -13,7 +13,7 @@ use crate::accounts::roles::Role;
 use crate::voting::balloting::paper;
 use crate::voting::balloting::team::{self, MemberState};
 use crate::voting::convening::nominations;
-use crate::voting::convening::notice_records::page;
+use crate::voting::convening::notice_records::find_newest_frozen;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::reports::filing::figures;
 use crate::voting::reports::notices::result_text::describe_result;
@@ -160,12 +160,7 @@ pub(super) fn copy_voting_place(
         .find(|part| part.part == Part::PlaceAndWay && part.text.contains(GAP));
     let Some(draft_part) = incomplete_part.filter(|_| is_about_voting) else { return Ok(()) };
 
-    let meeting_notices = page(ctx, poll, "", i64::MAX)?
-        .into_iter()
-        .filter(|notice| notice.text.kind == Kind::Meeting);
-    let newest = meeting_notices
-        .filter(|notice| notice.row.frozen_at.is_some())
-        .max_by_key(|notice| notice.row.frozen_at);
+    let newest = find_newest_frozen(ctx, poll, Kind::Meeting)?;
     if let Some(part) = newest
         .into_iter()
         .flat_map(|notice| notice.text.parts)

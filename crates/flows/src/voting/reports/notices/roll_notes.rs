@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::owners::rolls::official_totals::Size;
 use crate::owners::rolls::{self, namesakes, unknown, voting_names};
 use crate::voting::balloting::late_owners;
-use crate::voting::convening::nominations::{self, RollDoubt};
+use crate::voting::convening::nominations::{self, FormCounts, RollDoubt};
 use crate::voting::convening::polls::{self, Poll};
 
 /// A notice has to fit on a board, so longer lists are truncated and followed by a total.
@@ -19,7 +19,7 @@ const MAX_LISTED_UNITS: usize = 60;
 pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
     let notes = match draft.kind {
         Kind::Roll => describe_roll(ctx, poll)?,
-        Kind::Candidates => super::candidates::describe_excluded_forms(ctx, poll)?,
+        Kind::Candidates => describe_excluded_forms(ctx, poll)?,
         Kind::Result => describe_late_changes(ctx, poll)?,
         _ => return Ok(()),
     };
@@ -46,6 +46,19 @@ fn describe_late_changes(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
         }
     }
     Ok(notes)
+}
+
+/// Returns a paragraph that counts the forms which nobody reviewed, or nothing if there are none.
+fn describe_excluded_forms(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
+    let FormCounts { waiting, dismissed } = nominations::count_forms(ctx, poll)?;
+    let total = waiting.saturating_add(dismissed);
+    if total == 0 {
+        return Ok(String::new());
+    }
+
+    Ok(format!(
+        "\n另有 {total} 份网上报名表没有进入审查：未核对本人 {waiting} 份，已退回 {dismissed} 份。交过表的业主可以凭报名回执提出异议。"
+    ))
 }
 
 fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {

@@ -5,7 +5,7 @@ use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_election::package::CommitteeItem;
 
 use crate::voting::convening::notice_records::meaning::CommitteePlaces;
-use crate::voting::convening::notice_records::{Notice, page};
+use crate::voting::convening::notice_records::{Notice, find_newest_frozen};
 use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 
@@ -35,12 +35,7 @@ pub(crate) fn find_outdated_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<
     let Some(election) = poll.election().filter(|_| poll.row.public_since.is_some()) else {
         return Ok(None);
     };
-    let calls = page(ctx, poll, "", i64::MAX)?
-        .into_iter()
-        .filter(|notice| notice.text.kind == Kind::CallForCandidates);
-    let newest = calls
-        .filter(|notice| notice.row.frozen_at.is_some())
-        .max_by_key(|notice| notice.row.frozen_at);
+    let newest = find_newest_frozen(ctx, poll, Kind::CallForCandidates)?;
     let Some(call) = newest.filter(|notice| notice.corrected_by.is_empty()) else {
         return Ok(None);
     };

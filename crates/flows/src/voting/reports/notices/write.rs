@@ -164,13 +164,8 @@ pub fn create(
     };
     rows::add(ctx.conn, &row)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Entry::NoticeBegun,
-        &row.id,
-        &[("poll", poll.row.id.as_str().into()), ("kind", kind.word().into())],
-    )?;
+    let details = [("poll", poll.row.id.as_str().into()), ("kind", kind.word().into())];
+    audit::record_in_community(ctx, access, Entry::NoticeBegun, &row.id, &details)?;
     Notice::from_row(ctx, row)
 }
 

@@ -67,13 +67,7 @@ pub fn begin(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
     let digest = digest_sheet(ctx, id, &text)?;
     count::begin(ctx.conn, id, &text, ctx.now)?;
 
-    audit::record(
-        ctx,
-        &poll.row.community_id,
-        None,
-        Action::CountBegun,
-        id,
-        &[("sheet", digest.to_string().into())],
-    )?;
+    let details = [("sheet", digest.to_string().into())];
+    audit::record(ctx, &poll.row.community_id, None, Action::CountBegun, id, &details)?;
     Ok(true)
 }

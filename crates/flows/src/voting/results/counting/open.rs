@@ -105,8 +105,7 @@ fn decrypt_sums(
         return Err(inconsistent(poll, "has sums but no ballots"));
     };
 
-    let mut decrypted = Vec::with_capacity(2);
-    for (side, tally, bound) in [(0, &people, ballots), (1, &area, weight)] {
+    let decrypt = |side, tally, bound| {
         let mut shares: Shares = BTreeMap::new();
         for contribution in trustee_shares {
             let key = input.trustees.owner(contribution.owner).and_then(|owner| owner.key);
@@ -114,23 +113,15 @@ fn decrypt_sums(
                 key.or_inconsistent(poll, "has a partial decryption from an unknown trustee")?;
             let share = if side == 0 { &contribution.people } else { &contribution.area };
             let factors = check_share(input.election.phi(), &key, tally, share);
-            shares.insert(
-                contribution.owner,
-                factors.or_internal("a share that was good when it was taken")?,
-            );
+            let factors = factors.or_internal("a share that was good when it was taken")?;
+            shares.insert(contribution.owner, factors);
         }
 
         let points =
             combine(&input.trustees, tally, &shares).or_internal("too few shares of a count")?;
-        decrypted.push(
-            solve(&points, bound)
-                .or_inconsistent(poll, "has a sum that is larger than all its votes")?,
-        );
-    }
-
-    let [people, area] = <[ElectionResult; 2]>::try_from(decrypted)
-        .map_err(|_| inconsistent(poll, "does not have exactly two sums"))?;
-    Ok([people, area])
+        solve(&points, bound).or_inconsistent(poll, "has a sum that is larger than all its votes")
+    };
+    Ok([decrypt(0, &people, ballots)?, decrypt(1, &area, weight)?])
 }
 
 /// Stores the result and marks the poll as counted, unless that was done already. Returns whether
@@ -149,12 +140,8 @@ pub fn save_result<F>(
     count::save_outcome(ctx.conn, &outcome)?;
     // An objection may have been upheld while the record was being written.
     update_supplement(ctx, id)?;
-    time_stamps::request(
-        ctx,
-        &poll.row.community_id,
-        Subject::Certificate { poll: id },
-        outcome.published_certificate(),
-    )?;
+    let subject = Subject::Certificate { poll: id };
+    time_stamps::request(ctx, &poll.row.community_id, subject, outcome.published_certificate())?;
 
     let certificate = polls::result_code(&outcome);
     let action = course::Action::Count { sheet_logged: true, audit_passed: true, certificate };

@@ -5,7 +5,6 @@
 //! (`yepiao trustee sign`, `decrypt`), and never changed. If it is invalid, the error names the
 //! trustee. Submitting the same text again has no effect.
 
-use yepiao_assembly::course::CourseRefusal;
 use yepiao_crypto::elgamal::Ciphertext;
 use yepiao_election::json::from_canonical;
 use yepiao_election::log::closing::ClosingSignature;
@@ -86,9 +85,7 @@ struct Submission {
 impl Submission {
     fn lock(ctx: &mut Context<'_>, trustee: TrusteeRow) -> Result<Self> {
         let poll = polls::lock_as_system(ctx, &trustee.poll_id)?;
-        if !(Phase::Closed..=Phase::Filed).contains(&poll.phase()) {
-            return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
-        }
+        poll.check_phase(Phase::Closed..=Phase::Filed)?;
         let row = count::lock(ctx.conn, &trustee.poll_id)?.ok_or(Refusal::RecordNotReady)?;
         let input = load_decrypt_input(ctx, &poll, &row)?;
         Ok(Self { trustee, poll, row, input })
@@ -162,11 +159,8 @@ pub(super) fn accept_signature(
     }
 
     let Ok(signed) = from_canonical::<SignedStatement>(text.as_bytes()) else {
-        return Err(submission.submission_error(
-            FIELD,
-            "form",
-            ["不是程序写出的原样", "it has been altered or damaged"],
-        ));
+        let messages = ["不是程序写出的原样", "it has been altered or damaged"];
+        return Err(submission.submission_error(FIELD, "form", messages));
     };
     if signed.statement != submission.input.statement.to_string() {
         let messages = [
@@ -177,18 +171,12 @@ pub(super) fn accept_signature(
         return Err(submission.submission_error(FIELD, "other_statement", messages));
     }
     if usize::try_from(signed.signature.owner) != Ok(submission.number()) {
-        return Err(submission.submission_error(
-            FIELD,
-            "other_trustee",
-            ["是另一位保管人签的", "another trustee signed it"],
-        ));
+        let messages = ["是另一位保管人签的", "another trustee signed it"];
+        return Err(submission.submission_error(FIELD, "other_trustee", messages));
     }
     if submission.input.statement.verify(&submission.input.trustees, &signed.signature).is_err() {
-        return Err(submission.submission_error(
-            FIELD,
-            "signature",
-            ["签名不对", "the signature is invalid"],
-        ));
+        let messages = ["签名不对", "the signature is invalid"];
+        return Err(submission.submission_error(FIELD, "signature", messages));
     }
 
     let row = SubmissionRow { place: submission.trustee.place, text: text.to_owned(), at: ctx.now };
@@ -230,26 +218,16 @@ pub(super) fn accept_shares(
         return Err(Refusal::TooFewSigned.into());
     }
 
-    let checked = Contribution::parse(text.as_bytes()).and_then(|share| {
-        if share.owner != submission.number() {
-            return Ok(false);
-        }
-        share.check(&submission.input).map(|()| true)
-    });
-    match checked {
-        Ok(true) => {}
-        Ok(false) => {
-            return Err(submission.submission_error(
-                FIELD,
-                "other_trustee",
-                ["是另一位保管人做的", "another trustee made it"],
-            ));
-        }
-        Err(fault) => {
-            let (code, messages) = describe_fault(&fault);
-            return Err(submission.submission_error(FIELD, code, messages));
-        }
+    let refuse = |fault| {
+        let (code, messages) = describe_fault(&fault);
+        submission.submission_error(FIELD, code, messages)
+    };
+    let share = Contribution::parse(text.as_bytes()).map_err(refuse)?;
+    if share.owner != submission.number() {
+        let messages = ["是另一位保管人做的", "another trustee made it"];
+        return Err(submission.submission_error(FIELD, "other_trustee", messages));
     }
+    share.check(&submission.input).map_err(refuse)?;
 
     let row = SubmissionRow { place: submission.trustee.place, text: text.to_owned(), at: ctx.now };
     count::add_share(ctx.conn, &submission.trustee.poll_id, &row)?;

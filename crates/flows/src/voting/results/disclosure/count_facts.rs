@@ -1,33 +1,32 @@
 //! Collects the facts about the voting and the count, before the tally sheet fixes them.
 
-use yepiao_election::disclosure::{Addendum, Facts};
+use yepiao_election::disclosure::{Addendum, Facts, Incident};
 use yepiao_election::weight::Weight;
 
-use crate::voting::balloting::paper;
 use crate::voting::balloting::scales::Scales;
+use crate::voting::balloting::{doors, late_owners, opening, paper};
 use crate::voting::convening::polls::Poll;
-use crate::voting::results::disclosure::{doubts, find_upheld_omissions, incidents};
+use crate::voting::results::disclosure::{doubts, find_upheld_omissions};
+use crate::voting::results::staffing;
 use crate::{Context, Result};
 
-type Source = fn(&mut Context<'_>, &Poll, &mut Scales) -> Result<Vec<Addendum>>;
-
-/// These concern the voting and the count, so they are fixed once the tally sheet is logged. The
-/// first source to name a voter gets that voter's weight, so excluded boxes must come first.
-const FIXED_SOURCES: &[Source] = &[
-    paper::list_addenda,
-    crate::voting::results::staffing::list_addenda,
-    crate::voting::results::staffing::namesakes::list_addenda,
-    crate::voting::balloting::doors::ticks::list_addenda,
-];
-
 pub(super) fn collect(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
-    let mut facts = Facts { incidents: incidents::list(ctx, poll)?, ..Facts::default() };
+    let mut facts = Facts { incidents: list_incidents(ctx, poll)?, ..Facts::default() };
     let mut scales = doubts::add_to_facts(ctx, poll, &mut facts)?;
 
     facts.addenda = list_fixed(ctx, poll, &facts, &mut scales)?;
     facts.fit_addenda_into_log();
     facts.addenda.extend(find_upheld_omissions(ctx, poll)?);
     Ok(facts)
+}
+
+fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Incident>> {
+    let mut incidents = opening::service_key::list_incidents(ctx, poll)?;
+    incidents.extend(paper::list_incidents(ctx, poll)?);
+    incidents.extend(late_owners::list_incidents(ctx, poll)?);
+    incidents.extend(opening::schedule::list_incidents(ctx, poll)?);
+    incidents.extend(staffing::list_incidents(ctx, poll)?);
+    Ok(Incident::fit_into_log(incidents))
 }
 
 /// Lists the addenda that no longer change once the tally sheet is logged.
@@ -37,10 +36,11 @@ fn list_fixed(
     facts: &Facts,
     scales: &mut Scales,
 ) -> Result<Vec<Addendum>> {
-    let mut addenda = Vec::new();
-    for source in FIXED_SOURCES {
-        addenda.extend(source(ctx, poll, scales)?);
-    }
+    // The first source to name a voter gets that voter's weight, so excluded boxes must come first.
+    let mut addenda = paper::list_addenda(ctx, poll, scales)?;
+    addenda.extend(staffing::list_addenda(ctx, poll, scales)?);
+    addenda.extend(staffing::namesakes::list_addenda(ctx, poll)?);
+    addenda.extend(doors::ticks::list_addenda(ctx, poll)?);
 
     let unreturned = scales.weigh_unreturned();
     if unreturned != Weight::ZERO

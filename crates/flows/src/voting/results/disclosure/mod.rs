@@ -11,7 +11,6 @@ mod count_facts;
 mod current;
 mod doubts;
 mod follow;
-mod incidents;
 mod later;
 mod lost_entries;
 mod omissions;

@@ -107,13 +107,8 @@ pub fn restart_count(
     };
     paper::save_count(ctx.conn, &count, true)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::PapersBegunAnew,
-        id,
-        &[("round", count.round.into())],
-    )?;
+    let details = [("round", count.round.into())];
+    audit::record_in_community(ctx, access, Action::PapersBegunAnew, id, &details)?;
     state(ctx, poll)
 }
 
@@ -290,11 +285,8 @@ fn find_implausible_fields(
         .map(|fault| add_difference_hint(to_field_error(fault), fault, questions, &areas))
         .collect();
     faults.extend(check_same_validity(&poll.items, questions));
-    faults.extend(check_proxy_authority(
-        &poll.items,
-        &mandates::unauthorised_weights(ctx, poll)?,
-        questions,
-    ));
+    let unauthorised = mandates::unauthorised_weights(ctx, poll)?;
+    faults.extend(check_proxy_authority(&poll.items, &unauthorised, questions));
     Ok(faults)
 }
 

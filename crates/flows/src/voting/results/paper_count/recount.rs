@@ -10,7 +10,7 @@ use crate::accounts::access::{self, Caller};
 use crate::accounts::two_people::Person;
 use crate::base::files::{self, Kind, Owner};
 use crate::base::prelude::*;
-use crate::voting::balloting::paper::{check_teller, wrong_phase_error};
+use crate::voting::balloting::paper::check_teller;
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::paper_count::count::new_paper_count;
 use crate::voting::results::paper_count::drafts;
@@ -43,7 +43,7 @@ pub(super) fn check_counter(
     }
 
     let teller = check_teller(ctx, access, poll)?;
-    if poll.phase() == Phase::Closed { Ok(teller) } else { Err(wrong_phase_error(poll)) }
+    if poll.phase() == Phase::Closed { Ok(teller) } else { Err(poll.wrong_phase().into()) }
 }
 
 /// Whether tellers have counted any paper ballots and sealed their sheet.

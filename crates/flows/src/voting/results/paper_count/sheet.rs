@@ -14,7 +14,6 @@ use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::prelude::*;
 use crate::voting::balloting::opening;
-use crate::voting::balloting::paper::wrong_phase_error;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::paper_count::count::{find_method, parse_totals};
@@ -252,9 +251,7 @@ pub fn sheet(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<Vec<u8>> {
         return Ok(sheet.into_bytes());
     }
 
-    if poll.phase() != Phase::Closed {
-        return Err(wrong_phase_error(poll));
-    }
+    poll.check_is_in(Phase::Closed)?;
     let recorded = count_papers_by_state(ctx, id)?;
     if recorded.returned > 0 {
         return Err(Refusal::PapersNotAgreed.into());

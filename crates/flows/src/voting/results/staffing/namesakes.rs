@@ -12,7 +12,6 @@ use yepiao_store::voting::poll_staff;
 
 use crate::accounts::audit::Action;
 use crate::base::prelude::*;
-use crate::voting::balloting::scales::Scales;
 use crate::voting::convening::nominations::{self, NomineeNames};
 use crate::voting::convening::polls::Poll;
 
@@ -30,11 +29,7 @@ const HANDLING: [Action; 10] = [
     Action::PapersTallied,
 ];
 
-pub(crate) fn list_addenda(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    _: &mut Scales,
-) -> Result<Vec<Addendum>> {
+pub(crate) fn list_addenda(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Addendum>> {
     let election = poll.items.iter().position(|item| matches!(item, AgendaItem::Committee(_)));
     let Some(item) = election else { return Ok(Vec::new()) };
 

@@ -247,13 +247,8 @@ pub fn announce_lot(
     tie_lot::remove(ctx.conn, &row.poll_id)?;
     tie_lot::add(ctx.conn, &row)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Entry::DrawAnnounced,
-        &row.poll_id,
-        &[("index", row.announced_index.into())],
-    )?;
+    let details = [("index", row.announced_index.into())];
+    audit::record_in_community(ctx, access, Entry::DrawAnnounced, &row.poll_id, &details)?;
     load_state(ctx, row)
 }
 
