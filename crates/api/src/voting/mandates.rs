@@ -91,12 +91,8 @@ impl TryFrom<NewMandate> for mandates::NewMandate {
                 instructed,
                 until,
             } => {
-                let terms = Terms::Proxy {
-                    agent,
-                    items,
-                    instructed,
-                    until: parse_time_field("until", &until)?,
-                };
+                let until = parse_time_field("until", &until)?;
+                let terms = Terms::Proxy { agent, items, instructed, until };
                 Self { number, terms, id_number, property_staff }
             }
             NewMandate::Guardian { number, agent, id_number } => {
@@ -159,22 +155,19 @@ impl From<Mandate> for MandateView {
             Terms::Guardian { .. } | Terms::Help { .. } => None,
         };
 
-        let room = unit.to_string();
-        let address = unit.into();
-        let recorded_at = to_rfc3339(row.recorded_at);
         Self {
             id: row.id.into(),
             kind: row.kind,
             state,
             number: row.number,
-            room,
-            address,
+            room: unit.to_string(),
+            address: unit.into(),
             owner,
             area,
             names,
             authority,
             folder,
-            recorded_at,
+            recorded_at: to_rfc3339(row.recorded_at),
         }
     }
 }
@@ -253,10 +246,8 @@ fn record_mandate(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        reply::json(
-            201,
-            &MandateView::from(mandates::record(ctx, access, &poll, body.read()?.try_into()?)?),
-        )
+        let mandate = mandates::record(ctx, access, &poll, body.read()?.try_into()?)?;
+        reply::json(201, &MandateView::from(mandate))
     })
 }
 

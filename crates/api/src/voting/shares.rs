@@ -71,20 +71,13 @@ fn list_public_shares(
 
         let unit =
             unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
-        let view = Shares::new(
-            &table,
-            unit.as_ref(),
-            usize::try_from(after_number).unwrap_or(usize::MAX),
-            limit,
-        );
+        let after = usize::try_from(after_number).unwrap_or(usize::MAX);
+        let view = Shares::new(&table, unit.as_ref(), after, limit);
 
         // Forbid indexing. The list is public for only a few weeks, and a search engine would keep
         // it for longer.
-        let response = reply::with_header(
-            reply::json(200, &view)?,
-            "X-Robots-Tag",
-            "noindex, nofollow, noarchive".into(),
-        );
+        let robots = "noindex, nofollow, noarchive".into();
+        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", robots);
         Ok(reply::with_one_minute_cache(response))
     })
 }

@@ -1,4 +1,4 @@
-//! Casting ballots and fetching their receipts.
+//! Casting and voiding ballots, fetching their receipts, and handing in the receipts of lost ones.
 
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::hash::Digest;
@@ -6,7 +6,10 @@ use yepiao_election::ballot::Ballot;
 use yepiao_flows::FieldError;
 use yepiao_flows::base::expiry;
 use yepiao_flows::voting::balloting::casting::cast::{self, IncomingBallot};
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_flows::voting::balloting::casting::void;
+use yepiao_flows::voting::convening::log::lost_receipts::{self, AcceptedReceipt};
+use yepiao_flows::voting::convening::polls;
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
@@ -14,6 +17,8 @@ pub(super) fn routes(router: &mut Router) {
         cast_ballot: Public,
         find_receipt: Public,
         find_trackers: Public,
+        void_ballot: Access::community(Permission::Conduct),
+        hand_in_receipt: Public,
     });
 }
 
@@ -64,6 +69,56 @@ struct Trackers {
     trackers: Vec<String>,
 }
 
+/// Path parameters of a voter.
+#[path_params]
+struct VoterBallotPath {
+    /// The poll's id.
+    poll: PollId,
+    /// The voter's number on the roll.
+    number: i64,
+}
+
+/// The reason for voiding a ballot.
+#[request(as = Voiding)]
+struct VoidBallotBody {
+    /// The reason, published with the name of the person who decided. It must not contain other
+    /// people's names.
+    #[schema(min_length = 1, max_length = 400)]
+    reason: String,
+}
+
+/// A voided ballot.
+#[response(as = Voided)]
+struct VoidedBallot {
+    /// The index of the log entry that records the voiding.
+    index: u64,
+}
+
+/// A receipt for a ballot that is missing from the log.
+#[request]
+struct NewLostReceipt {
+    /// The signed receipt that the voter received.
+    receipt: String,
+}
+
+/// A receipt that is now recorded in the log.
+#[response]
+struct LostReceipt {
+    /// The zero-based index of the log entry that contains the receipt's digest.
+    index: u64,
+    /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+    /// vote again.
+    has_vote: bool,
+}
+
+/// A receipt that will be recorded when the log is resumed.
+#[response(as = HeldReceipt)]
+struct PendingReceipt {
+    /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+    /// vote again.
+    has_vote: bool,
+}
+
 /// Cast a ballot.
 ///
 /// The response is sent once the ballot is permanently logged. Sending the same ballot again
@@ -101,8 +156,7 @@ async fn cast_ballot(
         reply::json(201, &Receipt { receipt, tracker })
     };
 
-    let result: Result<_> = result.await;
-    Ok(reply::send(result.map_err(|failure| call.problem(failure))?))
+    call.to_response(result.await)
 }
 
 /// Get the receipt of a ballot.
@@ -146,4 +200,50 @@ async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
         reply::json(200, &Trackers { trackers })
     })
     .await
+}
+
+/// Void (作废) a ballot that somebody else cast in the voter's name.
+///
+/// The decision is recorded in the public log. The voter can vote again until voting ends. Only the
+/// chair may do this.
+#[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot")]
+#[operation_id = "take_out"]
+#[responds(200, "Voided", VoidedBallot)]
+fn void_ballot(
+    call: StaffCall,
+    path: PathParams<VoterBallotPath>,
+    body: Body<VoidBallotBody>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let index = void::void(ctx, access, &poll, path.number, &body.read()?.reason)?;
+        reply::json(200, &VoidedBallot { index })
+    })
+}
+
+/// Submit the receipt of a lost ballot.
+///
+/// Accepts any receipt that the service signed but that does not match the log. The log and the
+/// record then show that this voter had voted; the choices cannot be recovered. Sending the same
+/// receipt again returns the same entry.
+#[route(POST, "/api/v1/public/polls/{poll}/lost-receipts")]
+#[responds(201, "Logged", LostReceipt)]
+#[responds(202, "Stored until the log is resumed after a restore", PendingReceipt)]
+async fn hand_in_receipt(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewLostReceipt>,
+) -> Answer {
+    let NewLostReceipt { receipt } = body.read().map_err(|failure| call.problem(failure))?;
+    let job = move |ctx: &mut Context<'_>| {
+        let (poll, _) = polls::load_public(ctx, &path.poll)?;
+        Ok(lost_receipts::submit(ctx, &poll.row.id, &receipt)?)
+    };
+    let AcceptedReceipt { index, has_vote } = call.write_anonymous_value(job).await?;
+
+    tracing::warn!("an owner has handed in a receipt that the log contradicts: votes were lost");
+    call.to_response(match index {
+        Some(index) => reply::json(201, &LostReceipt { index, has_vote }),
+        None => reply::json(202, &PendingReceipt { has_vote }),
+    })
 }

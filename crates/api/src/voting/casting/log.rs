@@ -73,11 +73,8 @@ async fn show_checkpoint(call: Call, path: PathParams<PublicPollPath>) -> Answer
         let note = reply::raw(head.sign(ctx, &poll.checkpoint_signer)?.to_string());
         // Caches must revalidate each time, because an older checkpoint does not include a ballot
         // that was just cast.
-        Ok(reply::with_no_cache(reply::with_header(
-            note,
-            "Content-Type",
-            "text/plain; charset=utf-8".into(),
-        )))
+        let media = "text/plain; charset=utf-8".into();
+        Ok(reply::with_no_cache(reply::with_header(note, "Content-Type", media)))
     })
     .await
 }
@@ -143,11 +140,8 @@ async fn list_entries(
         let count = u64::try_from(limit).map_err(|_| Code::BadCursor)?;
 
         log::head(ctx, &path.poll)?;
-        let leaves = log::leaves(
-            ctx,
-            &path.poll,
-            start..start.saturating_add(count).min(i64::MAX.unsigned_abs()),
-        )?;
+        let range = start..start.saturating_add(count).min(i64::MAX.unsigned_abs());
+        let leaves = log::leaves(ctx, &path.poll, range)?;
 
         let to_entry = |(index, hash, entry): (u64, String, Option<String>)| Entry {
             index,

@@ -4,7 +4,6 @@
 
 mod ballots;
 mod log;
-mod lost_receipts;
 mod official;
 mod own_requests;
 mod reminders;
@@ -12,7 +11,6 @@ mod remote;
 mod requests;
 mod sessions;
 mod turnout;
-mod void;
 mod witness;
 
 use yepiao_server::Router;
@@ -22,8 +20,6 @@ pub(crate) fn routes(router: &mut Router) {
     sessions::routes(router);
     log::routes(router);
     turnout::routes(router);
-    void::routes(router);
-    lost_receipts::routes(router);
     witness::routes(router);
     remote::routes(router);
     official::routes(router);

@@ -65,7 +65,7 @@ async fn refer_to_service(
 
     let body =
         IdentityLinkView { address: url, expires_at: to_rfc3339(session_reference.expires_at) };
-    Ok(reply::send(reply::json(201, &body).map_err(|failure| call.problem(failure))?))
+    call.to_response(reply::json(201, &body))
 }
 
 /// Report the person whom a real-name service identified.

@@ -91,9 +91,7 @@ async fn create_own_request(
 fn show_own_request(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     let ticket = call.secret();
     call.query_anonymous(move |ctx| {
-        reply::json(
-            200,
-            &OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?),
-        )
+        let view = OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?);
+        reply::json(200, &view)
     })
 }

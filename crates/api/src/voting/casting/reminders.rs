@@ -86,10 +86,8 @@ fn remind_stair(
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
         let NewStairReminder { building, stair } = body.read()?;
-        reply::json(
-            202,
-            &StairReminder::from(reminders::remind_stair(ctx, access, &poll, building, stair)?),
-        )
+        let reminder = reminders::remind_stair(ctx, access, &poll, building, stair)?;
+        reply::json(202, &StairReminder::from(reminder))
     })
 }
 
@@ -100,12 +98,7 @@ fn list_reminders(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer 
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
         let (requested, stairs) = reminders::reminder_summary(ctx, access, &poll)?;
-        reply::json(
-            200,
-            &ReminderSummary {
-                requested,
-                stairs: stairs.into_iter().map(StairReminder::from).collect(),
-            },
-        )
+        let stairs = stairs.into_iter().map(StairReminder::from).collect();
+        reply::json(200, &ReminderSummary { requested, stairs })
     })
 }

@@ -74,10 +74,7 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
         Ok(remote::send_code(ctx, &serial)?)
     });
     let (sent_code, phone) = sent.await?;
-    Ok(reply::send(
-        reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
-            .map_err(|failure| call.problem(failure))?,
-    ))
+    call.to_response(reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable)))
 }
 
 /// Get the credential of a slip that was delivered by SMS.
@@ -100,5 +97,5 @@ async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer
         result.await?.map_err(|refusal| call.problem(refusal.into()))?;
 
     let body = CredentialResponse { poll: poll.into(), credential, release };
-    Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
+    call.to_response(reply::json(200, &body))
 }

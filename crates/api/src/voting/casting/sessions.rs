@@ -318,7 +318,7 @@ fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer 
         level,
         renewable_until: to_rfc3339(until),
     };
-    Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
+    call.to_response(reply::json(200, &body))
 }
 
 /// Get a nonce for a proof of possession.
@@ -395,7 +395,7 @@ async fn begin_session(
         hindrance: started.cast_refusal.map(refusal_code),
         shares: started.shares.into_iter().map(OwnShare::from).collect(),
     };
-    Ok(reply::send(reply::json(201, &body).map_err(|failure| call.problem(failure))?))
+    call.to_response(reply::json(201, &body))
 }
 
 /// Send a code to the phone number on the roll.
@@ -412,10 +412,7 @@ async fn send_code(
         Ok(factor::send_code(ctx, poll, session)?)
     });
     let (sent_code, phone) = sent.await?;
-    Ok(reply::send(
-        reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
-            .map_err(|failure| call.problem(failure))?,
-    ))
+    call.to_response(reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable)))
 }
 
 /// Confirm the voter's identity with the second factor.

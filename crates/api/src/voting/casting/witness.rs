@@ -1,6 +1,5 @@
 //! The routes through which a teller or canvasser confirms a voter's identity.
 
-use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::balloting::casting::witness;
 use yepiao_server::HandlerError;
 use yepiao_server::prelude::*;
@@ -64,7 +63,7 @@ async fn look_up_voter(
         representative: owners.representative,
         is_developer: owners.is_developer,
     };
-    Ok(reply::send(reply::json(200, &voter).map_err(|failure| call.problem(failure))?))
+    call.to_response(reply::json(200, &voter))
 }
 
 /// Confirm a voter's identity.

@@ -1,9 +1,9 @@
-//! Public downloads of a closed poll: the record and its two archives. The files are large, so
-//! interrupted downloads can be resumed ([`Download`]).
+//! Downloads of a closed poll: the public record, its two archives, and the full record for staff
+//! and trustees. The files are large, so interrupted downloads can be resumed ([`Download`]).
 
 use actix_web::http::Method;
 use actix_web::web;
-use yepiao_flows::voting::results::counting::{RecordStage, Version};
+use yepiao_flows::voting::results::counting::{RecordStage, Version, full_record};
 use yepiao_server::background::counting::{FileKind, get_or_build_record, readers};
 use yepiao_server::http::download::Download;
 use yepiao_server::prelude::*;
@@ -20,7 +20,7 @@ pub(crate) const HEAD_PATHS: [&str; 3] = [RECORD_PATH, PEOPLE_ARCHIVE_PATH, AREA
 
 /// Whether caches may store a download.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Sharing {
+enum Sharing {
     Public,
     Private,
 }
@@ -30,6 +30,8 @@ pub(super) fn routes(router: &mut Router) {
         download_record: Public,
         download_people_archive: Public,
         download_area_archive: Public,
+        download_full_record: Access::community(Permission::SeeExactFigures),
+        download_trustee_record: Public,
     });
     for (path, kind) in
         HEAD_PATHS.into_iter().zip([FileKind::Record, FileKind::People, FileKind::Area])
@@ -99,7 +101,7 @@ async fn serve_file(call: Call, poll: PollId, kind: FileKind, version: Version) 
 }
 
 /// Sends a file to a caller who is allowed to have it.
-pub(super) async fn send_file(
+async fn send_file(
     call: &Call,
     poll: PollId,
     kind: FileKind,
@@ -138,4 +140,42 @@ pub(super) async fn send_file(
         },
     };
     download.send(call, files.file(kind))
+}
+
+/// Download the full record (完整档案) as `full-record.zip`.
+///
+/// It is the public record together with `area.bel` and the exact areas, so `yepiao verify` can
+/// check every area majority. Do not publish it, because it can reveal a household's choice.
+/// Downloads are logged.
+#[route(GET, "/api/v1/communities/{community}/polls/{poll}/record")]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "A ZIP archive", "application/zip", headers("ETag"))]
+async fn download_full_record(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<VersionQuery>,
+) -> Answer {
+    let poll = path.poll.clone();
+    call.write_value(move |ctx, access| Ok(full_record::admit_staff(ctx, access, &path.poll)?))
+        .await?;
+
+    send_file(&call, poll, FileKind::FullRecord, query.version(), Sharing::Private).await
+}
+
+/// Download the full record, as a trustee.
+///
+/// Trustees check it before they sign and decrypt. They can download it from the end of voting
+/// until the result is final. Downloads are logged.
+#[route(GET, "/api/v1/public/trustee/record")]
+#[header("Yepiao-Secret", "The part of the trustee's link after `#`")]
+#[optional_header("Range", "A single range of bytes")]
+#[responds(200, "A ZIP archive", "application/zip", headers("ETag"))]
+async fn download_trustee_record(call: Call) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let poll = call
+        .write_anonymous_value(move |ctx| Ok(full_record::admit_trustee(ctx, &secret)?))
+        .await?;
+
+    send_file(&call, poll, FileKind::FullRecord, Version::Current, Sharing::Private).await
 }

@@ -5,8 +5,6 @@
 mod certificate;
 mod certified;
 mod files;
-mod full_record;
-mod keys;
 mod participants;
 mod progress;
 mod result;
@@ -35,10 +33,8 @@ impl VersionQuery {
 pub(crate) fn routes(router: &mut Router) {
     progress::routes(router);
     files::routes(router);
-    full_record::routes(router);
     result::routes(router);
     certificate::routes(router);
-    keys::routes(router);
     participants::routes(router);
     time_stamps::routes(router);
     trustee::routes(router);

@@ -61,11 +61,8 @@ fn list_participants(
 
         // Forbid indexing. Like the roll, the list is public for a limited time, and a search
         // engine would keep it for longer.
-        let response = reply::with_header(
-            reply::json(200, &view)?,
-            "X-Robots-Tag",
-            "noindex, nofollow, noarchive".into(),
-        );
+        let robots = "noindex, nofollow, noarchive".into();
+        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", robots);
         Ok(reply::with_one_minute_cache(response))
     })
 }

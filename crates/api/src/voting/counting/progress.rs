@@ -70,19 +70,12 @@ struct TrusteeStatus {
 
 impl From<TrusteeProgress> for TrusteeStatus {
     fn from(trustee: TrusteeProgress) -> Self {
-        let TrusteeProgress {
-            number: place,
-            name,
-            signed_at,
-            signature,
-            shares_submitted_at: shared_at,
-        } = trustee;
         Self {
-            place,
-            name,
-            signed_at: signed_at.map(to_rfc3339),
-            signature,
-            shared_at: shared_at.map(to_rfc3339),
+            place: trustee.number,
+            name: trustee.name,
+            signed_at: trustee.signed_at.map(to_rfc3339),
+            signature: trustee.signature,
+            shared_at: trustee.shares_submitted_at.map(to_rfc3339),
         }
     }
 }

@@ -219,18 +219,8 @@ fn list_drawn(
 
 impl PollResult {
     fn new(ctx: &mut Context<'_>, certified: CertifiedResult, figures: Figures) -> Result<Self> {
-        let CertifiedResult {
-            poll,
-            counted_at,
-            digest,
-            record,
-            objection_deadline: comments_until,
-            objections_unanswered,
-            result,
-            superseded_by,
-            ..
-        } = certified;
-        let Figures { edition, mut items, certified } = figures;
+        let CertifiedResult { poll, result, superseded_by, .. } = certified;
+        let Figures { edition, mut items, .. } = figures;
         let caveats = caveats::list(ctx, &poll)?;
         let disclosure = disclosure::load_edition(ctx, &poll, edition)?;
         let id_methods = counting::load_id_methods(ctx, &poll.row.id)?.map(|counts| {
@@ -250,11 +240,11 @@ impl PollResult {
             state: poll.phase(),
             edition: edition.into(),
             published_at: poll.result_published_at().map(to_rfc3339),
-            comments_until: comments_until.map(to_rfc3339),
-            objections_unanswered,
-            counted_at: to_rfc3339(counted_at),
-            certificate_digest: digest.to_string(),
-            record_digest: record,
+            comments_until: certified.objection_deadline.map(to_rfc3339),
+            objections_unanswered: certified.objections_unanswered,
+            counted_at: to_rfc3339(certified.counted_at),
+            certificate_digest: certified.digest.to_string(),
+            record_digest: certified.record,
             awaiting: rulings::find_awaited(ctx, &poll)?,
             annulled: result.annulled,
             rulings: rulings::list_public(ctx, &poll)?.into_iter().map(Into::into).collect(),
@@ -262,7 +252,7 @@ impl PollResult {
             superseded_by: superseded_by.map(|digest| digest.to_string()),
             undermined_by: basis::find_lost(ctx, &poll)?.map(|lost| lost.poll.into()),
             items,
-            certified,
+            certified: figures.certified,
             id_methods,
             headline_warning: headline::describe_warning(ctx, &poll, &disclosure)?.map(Into::into),
             disclosure: disclosure.into(),

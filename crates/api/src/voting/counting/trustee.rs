@@ -4,7 +4,7 @@
 //! whose secret is sent in the request body and never in a path.
 
 use yepiao_flows::voting::results::counting::{self, TrusteeCountView};
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 
 use crate::voting::counting::progress::CountProgress;

@@ -147,21 +147,17 @@ struct Visit {
 }
 
 impl From<doors::Visit> for Visit {
-    fn from(
-        doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit,
-    ) -> Self {
-        let at = to_rfc3339(row.visited_at);
-        let come_back_at = row.come_back_at.map(to_rfc3339);
+    fn from(visit: doors::Visit) -> Self {
         Self {
-            id: row.id.into(),
-            outcome,
-            at,
-            by: row.visited_by.into(),
-            visitor,
-            come_back_at,
-            has_photo: row.has_photo,
-            conflicts,
-            got_paper,
+            id: visit.row.id.into(),
+            outcome: visit.outcome,
+            at: to_rfc3339(visit.row.visited_at),
+            by: visit.row.visited_by.into(),
+            visitor: visit.visitor,
+            come_back_at: visit.row.come_back_at.map(to_rfc3339),
+            has_photo: visit.row.has_photo,
+            conflicts: visit.has_conflict,
+            got_paper: visit.got_paper,
         }
     }
 }

@@ -9,7 +9,7 @@ use yepiao_flows::voting::balloting::doors::homes::HomeReader;
 use yepiao_flows::voting::balloting::doors::photos;
 use yepiao_flows::voting::balloting::doors::visits::{self, Recipient, VisitReport};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_store::voting::visit::Outcome;

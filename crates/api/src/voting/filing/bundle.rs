@@ -110,14 +110,10 @@ fn build_bundle(
     }
 
     if let Some(table) = shares::find_table(ctx, poll)? {
-        bundle.add_document(
-            "分摊/各户预计分摊表.html",
-            &render_share_sheet(ctx, service, poll, &table)?,
-        )?;
-        bundle.add(
-            "分摊/各户预计分摊表.xlsx",
-            &print::shares::build_workbook(&table).map_err(write_error)?,
-        )?;
+        let sheet = render_share_sheet(ctx, service, poll, &table)?;
+        bundle.add_document("分摊/各户预计分摊表.html", &sheet)?;
+        let workbook = print::shares::build_workbook(&table).map_err(write_error)?;
+        bundle.add("分摊/各户预计分摊表.xlsx", &workbook)?;
     }
 
     let checklist = filing::checklist(ctx, poll)?;
@@ -134,13 +130,9 @@ fn build_bundle(
 
     for (number, mandate) in (1_u32..).zip(mandates::list(ctx, source.access, poll, "", i64::MAX)?)
     {
-        bundle.add_folder(
-            ctx,
-            poll,
-            &mandate.folder,
-            &format!("委托与帮扶/{number:02}"),
-            &format!("委托与帮扶　第 {number} 号"),
-        )?;
+        let name = format!("委托与帮扶/{number:02}");
+        let title = format!("委托与帮扶　第 {number} 号");
+        bundle.add_folder(ctx, poll, &mandate.folder, &name, &title)?;
     }
 
     for list in paper::hand_out_lists::list(ctx, poll)? {
@@ -174,10 +166,8 @@ fn build_bundle(
     bundle.add_annexes(ctx, service, source)?;
     for (number, notice) in (1_u32..).zip(notices::public_page(ctx, &poll.row.id, "", i64::MAX)?) {
         let name = format!("公告/{number:02}-{}", notice.text.kind.names()[0]);
-        bundle.add_document(
-            &format!("{name}.html"),
-            &render_notice(ctx, service, poll, &notice, Some(Audience::Office))?,
-        )?;
+        let document = render_notice(ctx, service, poll, &notice, Some(Audience::Office))?;
+        bundle.add_document(&format!("{name}.html"), &document)?;
 
         let mut photos = Vec::new();
         let postings = notices::list_postings(ctx, &notice, "", i64::MAX)?;
@@ -197,18 +187,13 @@ fn build_bundle(
             let time = source.format_time(posting.at);
             photos.push((path, format!("{photo_number}. {}　{time}{note}", posting.place)));
         }
-        bundle.append_pages(pictures::render(
-            &source.frame,
-            &format!("张贴照片：{}", notice.text.kind.names()[0]),
-            PictureSize::Photo,
-            &photos,
-        ))?;
+        let title = format!("张贴照片：{}", notice.text.kind.names()[0]);
+        let pages = pictures::render(&source.frame, &title, PictureSize::Photo, &photos);
+        bundle.append_pages(pages)?;
     }
 
-    bundle.add(
-        "certificate.jws",
-        counting::certified_result(ctx, &poll.row.id)?.public_certificate.as_bytes(),
-    )?;
+    let certified = counting::certified_result(ctx, &poll.row.id)?;
+    bundle.add("certificate.jws", certified.public_certificate.as_bytes())?;
     Ok(bundle)
 }
 
@@ -217,10 +202,8 @@ fn render_sample_ballot(
     ctx: &mut Context<'_>,
     source: &SheetContext<'_>,
 ) -> Result<Document, Error> {
-    let page = ballots::render_sample_ballot(
-        &ballots::Header::new(&source.frame, source.poll),
-        &polls::package(ctx, source.poll)?,
-    );
+    let header = ballots::Header::new(&source.frame, source.poll);
+    let page = ballots::render_sample_ballot(&header, &polls::package(ctx, source.poll)?);
     Ok(page
         .ok_or(InternalError::Bug("the sample ballot's serial number does not fit in a QR code"))?)
 }
@@ -295,11 +278,8 @@ impl BundleWriter {
         size: PictureSize,
         paths: Vec<String>,
     ) -> Result<(), Error> {
-        self.append_captioned(
-            title,
-            size,
-            paths.into_iter().map(|path| (path.clone(), path)).collect(),
-        )
+        let captioned = paths.into_iter().map(|path| (path.clone(), path)).collect();
+        self.append_captioned(title, size, captioned)
     }
 
     /// Like `append_uploads`, but takes a path and a caption for each upload.
@@ -392,18 +372,12 @@ impl BundleWriter {
         let list = annex_list::to_document(&source.frame, source.poll, service.web_origin());
         self.add("附件/附件目录.html", list.to_html().as_bytes())?;
         for (number, placed) in (1_u32..).zip(attachments) {
-            let (file, bytes) = annexes::open(
-                ctx,
-                &source.poll.row.community_id,
-                &placed.annex.sha256.to_string(),
-            )?;
+            let digest = placed.annex.sha256.to_string();
+            let (file, bytes) = annexes::open(ctx, &source.poll.row.community_id, &digest)?;
             let path = format!("附件/{number:02}.{}", file.media.extension());
             self.add(&path, &bytes)?;
-            self.append_uploads(
-                &format!("附件 {number}　{}", placed.annex.title),
-                PictureSize::Scan,
-                vec![path],
-            )?;
+            let title = format!("附件 {number}　{}", placed.annex.title);
+            self.append_uploads(&title, PictureSize::Scan, vec![path])?;
         }
         Ok(())
     }
@@ -416,19 +390,15 @@ impl BundleWriter {
         source: &SheetContext<'_>,
         lines: &[register::RegisterRow],
     ) -> Result<(), Error> {
-        self.add_document(
-            "送达/表决票送达登记表.html",
-            &print::doors::render_register(&source.frame, source.poll, ctx.now, lines),
-        )?;
+        let register = print::doors::render_register(&source.frame, source.poll, ctx.now, lines);
+        self.add_document("送达/表决票送达登记表.html", &register)?;
 
         for household in lines.iter().map(|line| &line.household) {
             for (photo_number, visit) in
                 (1_u32..).zip(household.visits.iter().filter(|visit| visit.row.has_photo))
             {
-                self.add(
-                    &format!("送达/{:04}-{photo_number}.jpg", household.summary.number),
-                    &photos::unseal(ctx, &visit.row.id)?,
-                )?;
+                let path = format!("送达/{:04}-{photo_number}.jpg", household.summary.number);
+                self.add(&path, &photos::unseal(ctx, &visit.row.id)?)?;
             }
         }
         Ok(())

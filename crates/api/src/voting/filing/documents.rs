@@ -119,14 +119,9 @@ fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswe
                 Err(Error::Refused(_)) => Ok(false),
                 result => result.map(|()| true),
             };
-        reply::json(
-            200,
-            &PollFolder {
-                documents,
-                may_add: is_allowed(Operation::Add)?,
-                may_remove: is_allowed(Operation::Remove)?,
-            },
-        )
+        let may_add = is_allowed(Operation::Add)?;
+        let may_remove = is_allowed(Operation::Remove)?;
+        reply::json(200, &PollFolder { documents, may_add, may_remove })
     })
 }
 

@@ -234,19 +234,17 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;
 
-        reply::json(
-            200,
-            &Filing {
-                checklist,
-                gaps,
-                warnings,
-                minutes,
-                minutes_version: filing::find_minutes_version(ctx, &poll)?,
-                dealings,
-                answer_files,
-                lacks_box_photos,
-            },
-        )
+        let view = Filing {
+            checklist,
+            gaps,
+            warnings,
+            minutes,
+            minutes_version: filing::find_minutes_version(ctx, &poll)?,
+            dealings,
+            answer_files,
+            lacks_box_photos,
+        };
+        reply::json(200, &view)
     })
 }
 
@@ -267,13 +265,8 @@ fn write_minutes(
         let poll = polls::lock(ctx, access, &path.poll)?;
         let version = version?;
         let Minutes { host, recorder, guests, remarks } = body.read()?;
-        filing::write_minutes(
-            ctx,
-            access,
-            &poll,
-            version,
-            &filing::Minutes { host, recorder, guests, remarks },
-        )?;
+        let minutes = filing::Minutes { host, recorder, guests, remarks };
+        filing::write_minutes(ctx, access, &poll, version, &minutes)?;
         Ok(reply::no_content())
     })
 }
@@ -296,12 +289,8 @@ fn record_dealing(
         let event = serde_json::from_value(event.into())
             .map_err(|_| Refusal::Field { field: "event", reason: FieldError::Unknown })?;
 
-        filing::record_office_exchange(
-            ctx,
-            access,
-            &poll,
-            &OfficeExchange { event, at: parse_time_field("at", &at)?, office, text },
-        )?;
+        let exchange = OfficeExchange { event, at: parse_time_field("at", &at)?, office, text };
+        filing::record_office_exchange(ctx, access, &poll, &exchange)?;
         Ok(reply::no_content())
     })
 }

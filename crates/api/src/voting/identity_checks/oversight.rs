@@ -111,12 +111,9 @@ struct RevokedChecks {
 #[responds(200, "A page, newest first", inline(ListPage<CheckedOwner>))]
 fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> PendingAnswer {
     send_list(call, query.into_inner(), CheckedOwner::from, move |ctx, access, list| {
-        let total = identity_check::count_between(
-            ctx.conn,
-            access.community(),
-            Timestamp::EPOCH,
-            Timestamp::MAX,
-        )?;
+        let community = access.community();
+        let total =
+            identity_check::count_between(ctx.conn, community, Timestamp::EPOCH, Timestamp::MAX)?;
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
             // The key is empty on the first page.
             let before = after.parse::<i64>().unwrap_or(i64::MAX);

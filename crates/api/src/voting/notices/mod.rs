@@ -12,7 +12,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices::{self, Audience};
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::outside::gateway::host;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data;
@@ -123,10 +123,9 @@ fn list_notices(
 
         let poll = polls::load(ctx, access, &path.poll)?;
         let items = notice_records::page(ctx, &poll, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
-        )
+        let view =
+            Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from);
+        reply::json(200, &view)
     })
 }
 
@@ -220,13 +219,8 @@ fn update_notice(
 
         let version = version?;
         let NoticeDraft { window, parts, places } = body.read()?;
-        let notice = notices::update(
-            ctx,
-            access,
-            notice,
-            version,
-            notices::DraftUpdate { window, parts, places },
-        )?;
+        let update = notices::DraftUpdate { window, parts, places };
+        let notice = notices::update(ctx, access, notice, version, update)?;
         notice_reply(ctx, &poll, 200, notice)
     })
 }

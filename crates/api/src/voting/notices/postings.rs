@@ -8,7 +8,6 @@ use yepiao_flows::FieldError;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices;
-use yepiao_server::HandlerError;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_store::voting::notice as rows;
@@ -144,16 +143,8 @@ async fn record_posting(
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
-        reply::json(
-            201,
-            &Posting::from(notices::record_posting_check(
-                ctx,
-                access,
-                &notice,
-                observation,
-                &photo,
-            )?),
-        )
+        let posting = notices::record_posting_check(ctx, access, &notice, observation, &photo)?;
+        reply::json(201, &Posting::from(posting))
     })
     .await
 }
@@ -170,7 +161,7 @@ async fn show_photo(call: StaffCall, path: PathParams<PostingPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
-        Ok::<_, HandlerError>(notices::open_photo(ctx, access, &notice, &path.posting)?)
+        Ok(notices::open_photo(ctx, access, &notice, &path.posting)?)
     });
 
     let (media, bytes) = pending.await?;

@@ -4,10 +4,8 @@
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
-use yepiao_flows::voting::convening::notice_records::Notice;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices::{self, Audience};
-use yepiao_server::HandlerError;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data;
 
@@ -45,10 +43,9 @@ fn list_notices(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let items = notices::public_page(ctx, &path.poll, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
-        )
+        let view =
+            Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from);
+        reply::json(200, &view)
     })
 }
 
@@ -63,16 +60,6 @@ fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer 
     })
 }
 
-async fn load_public_notice(
-    call: &Call,
-    digest: String,
-) -> Result<Notice, yepiao_server::http::problem::Problem> {
-    call.query_anonymous_value(move |ctx| {
-        Ok::<_, HandlerError>(notices::load_public(ctx, &digest)?)
-    })
-    .await
-}
-
 /// Download the exact bytes of the notice.
 ///
 /// Its digest is computed from these bytes.
@@ -80,7 +67,8 @@ async fn load_public_notice(
 #[operation_id = "notice_frozen"]
 #[responds(200, "Canonical JSON (RFC 8785)", Object)]
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
-    let notice = load_public_notice(&call, path.digest.clone()).await?;
+    let notice =
+        call.query_anonymous_value(move |ctx| Ok(notices::load_public(ctx, &path.digest)?)).await?;
     Ok(HttpResponse::Ok().content_type("application/json").body(notice.row.text))
 }
 
@@ -100,13 +88,8 @@ async fn print_notice(
     let document = call.query_anonymous_value(move |ctx| {
         let notice = notices::load_public(ctx, &path.digest)?;
         let poll = polls::load_as_system(ctx, &notice.row.poll_id)?;
-        Ok(notice_data::render_notice(
-            ctx,
-            &service,
-            &poll,
-            &notice,
-            query.annex_audience(Audience::Public),
-        )?)
+        let audience = query.annex_audience(Audience::Public);
+        Ok(notice_data::render_notice(ctx, &service, &poll, &notice, audience)?)
     });
 
     let (html, policy) = document.await?.to_html_with_policy();

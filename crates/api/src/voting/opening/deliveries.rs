@@ -108,12 +108,8 @@ fn record_delivery(
 
         let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
         let at = at.map(|at| parse_time_field("at", &at)).transpose()?;
-        let (row, home) = deliveries::record_delivery(
-            ctx,
-            access,
-            &poll,
-            DeliveryReport { serial, method, at, delivered_by },
-        )?;
+        let report = DeliveryReport { serial, method, at, delivered_by };
+        let (row, home) = deliveries::record_delivery(ctx, access, &poll, report)?;
 
         let created = CreatedDelivery {
             id: row.id.into(),
@@ -158,32 +154,19 @@ fn count_deliveries(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswe
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
 
-        let stairs = deliveries::count_slips_by_stairwell(ctx, access, &poll)?.into_iter().map(
-            |((building, stair), counts)| {
-                let deliveries::StairCounts {
-                    in_person,
-                    household,
-                    letterbox,
-                    post,
-                    sent,
-                    send_failed: not_sent,
-                    waiting,
-                    voided,
-                } = counts;
-                StairSlipCounts {
-                    building,
-                    stair,
-                    in_person,
-                    household,
-                    letterbox,
-                    post,
-                    sent,
-                    not_sent,
-                    waiting,
-                    without: voided,
-                }
-            },
-        );
+        let counts = deliveries::count_slips_by_stairwell(ctx, access, &poll)?;
+        let stairs = counts.into_iter().map(|((building, stair), counts)| StairSlipCounts {
+            building,
+            stair,
+            in_person: counts.in_person,
+            household: counts.household,
+            letterbox: counts.letterbox,
+            post: counts.post,
+            sent: counts.sent,
+            not_sent: counts.send_failed,
+            waiting: counts.waiting,
+            without: counts.voided,
+        });
         reply::json(200, &DeliveriesByStair { stairs: stairs.collect() })
     })
 }

@@ -2,7 +2,7 @@
 //! secret is sent in the request body, never in a path.
 
 use yepiao_flows::voting::balloting::opening::trustees::{self, TrusteeCeremony};
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 
 use crate::voting::opening::trustees::TrusteeTable;

@@ -150,12 +150,9 @@ fn appoint_trustees(
         let poll = polls::lock(ctx, access, &path.poll)?;
 
         let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
-        let links = trustees::appoint(
-            ctx,
-            access,
-            &poll,
-            &trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart },
-        )?;
+        let names =
+            trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart };
+        let links = trustees::appoint(ctx, access, &poll, &names)?;
 
         let links = links.into_iter().map(|link| to_trustee_link(&service, link)).collect();
         reply::json(201, &TrusteeLinks { links })

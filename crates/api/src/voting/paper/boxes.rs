@@ -278,12 +278,9 @@ fn record_box_opening(
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
             body.read()?;
         let opened_at = parse_time_field("opened_at", &opened_at)?;
-        boxes::record(
-            ctx,
-            access,
-            &poll,
-            &boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark },
-        )?;
+        let opening =
+            boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark };
+        boxes::record(ctx, access, &poll, &opening)?;
         Ok(reply::no_content())
     })
 }

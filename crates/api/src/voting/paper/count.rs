@@ -2,8 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use actix_web::HttpResponse;
-use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::record::Edition;
@@ -15,12 +13,12 @@ use yepiao_flows::voting::balloting::paper;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::results::paper_count::{self, CountMethod, CountStep, counters, drafts};
 use yepiao_flows::voting::results::{counting, exact_figures};
-use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::Callers;
+use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::count_sheet::html;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::views::rulings::RulingObstacle;
-use yepiao_server::{Callers, HandlerError};
 use yepiao_store::Timestamp;
 
 /// The state of a poll's paper ballots.
@@ -535,19 +533,13 @@ async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
 
         let scan = paper_count::scan(ctx, &poll)?;
         audit::record_in_community(ctx, access, Action::LookedAtPaperSheet, &path.poll, &[])?;
-        Ok::<_, HandlerError>(scan)
+        Ok(scan)
     });
     let (media, bytes) = pending.await?;
 
-    let mut response = HttpResponse::Ok();
-    // PDF files are stored unchanged. These headers stop any script in them from running under this
-    // service's origin.
-    response.insert_header((header::CONTENT_DISPOSITION, "attachment; filename=\"paper-sheet\""));
-    response.insert_header((
-        header::CONTENT_SECURITY_POLICY,
-        "sandbox; default-src 'none'; frame-ancestors 'none'",
-    ));
-    Ok(response.content_type(media.as_str()).body(bytes.to_vec()))
+    // PDF files are stored unchanged. The headers of a file reply stop any script in them from
+    // running under this service's origin.
+    Ok(reply::file(media.as_str(), "paper-sheet", &bytes))
 }
 
 /// Seal the tally sheet.

@@ -310,10 +310,8 @@ fn issue_papers(
 
         let papers = paper::issue(ctx, access, &poll, recipients, handed_over)?;
         paper::seals::record_names(ctx, access, &poll, &box_names)?;
-        reply::json(
-            200,
-            &IssuedPaperList { papers: papers.into_iter().map(IssuedPaperView::from).collect() },
-        )
+        let papers = papers.into_iter().map(IssuedPaperView::from).collect();
+        reply::json(200, &IssuedPaperList { papers })
     })
 }
 

@@ -64,25 +64,20 @@ fn percentage_cell(part: u64, whole: u64) -> Cell {
 fn format_verdict(item: &ItemTotals) -> String {
     let outcome = &item.readings.by_rule;
     let verdict = verdict_label(item);
+    let list_names = |positions: &[usize]| -> Vec<&str> {
+        let options = positions.iter().filter_map(|position| item.options.get(*position));
+        options.map(|option| option.name.as_str()).collect()
+    };
+
     if let Some(offer) = outcome.winner.and_then(|winner| item.options.get(winner)) {
         return format!("{verdict}：{}", offer.name);
     }
     if !outcome.run_off.is_empty() {
-        let names: Vec<&str> = outcome
-            .run_off
-            .iter()
-            .filter_map(|i| item.options.get(*i))
-            .map(|offer| offer.name.as_str())
-            .collect();
+        let names = list_names(&outcome.run_off);
         return format!("{verdict}。可进入第二轮：{}", names.join("、"));
     }
 
-    let names: Vec<&str> = outcome
-        .elected
-        .iter()
-        .filter_map(|i| item.options.get(*i))
-        .map(|option| option.name.as_str())
-        .collect();
+    let names = list_names(&outcome.elected);
     let label =
         if outcome.verdict == Verdict::TooFewElected { "过半，不就任" } else { "当选" };
     if names.is_empty() {
