@@ -127,7 +127,7 @@ struct CommunityPoll {
 /// names and addresses.
 #[route(GET, "/api/v1/public/communities")]
 #[operation_id = "list_estates"]
-#[responds(200, "A page, oldest first", inline(Page<CommunityInList>))]
+#[responds(200, "A page, oldest first", Page<CommunityInList>)]
 fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -193,7 +193,7 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// List the entries of a community's notice board, including the notices of its polls.
 #[route(GET, "/api/v1/public/communities/{community}/board")]
-#[responds(200, "A page, newest first", inline(Page<BoardFeedItem>))]
+#[responds(200, "A page, newest first", Page<BoardFeedItem>)]
 fn list_public_board(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -220,7 +220,7 @@ fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 ///
 /// The entry's `digest` is the SHA-256 of these bytes.
 #[route(GET, "/api/v1/public/communities/{community}/board/{entry}/frozen")]
-#[responds(200, "Canonical JSON (RFC 8785)", Object)]
+#[responds(200, "Canonical JSON (RFC 8785)", "application/json")]
 fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;

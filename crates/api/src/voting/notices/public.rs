@@ -33,7 +33,7 @@ pub(super) fn routes(router: &mut Router) {
 /// A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
 #[route(GET, "/api/v1/public/polls/{poll}/notices")]
 #[operation_id = "notices"]
-#[responds(200, "A page, oldest first", inline(Page<NoticeListItem>))]
+#[responds(200, "A page, oldest first", Page<NoticeListItem>)]
 fn list_notices(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -65,7 +65,7 @@ fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer 
 /// Its digest is computed from these bytes.
 #[route(GET, "/api/v1/public/notices/{digest}/frozen")]
 #[operation_id = "notice_frozen"]
-#[responds(200, "Canonical JSON (RFC 8785)", Object)]
+#[responds(200, "Canonical JSON (RFC 8785)", "application/json")]
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
     let notice =
         call.query_anonymous_value(move |ctx| Ok(notices::load_public(ctx, &path.digest)?)).await?;

@@ -48,7 +48,7 @@ pub(super) fn routes(router: &mut Router) {
 /// `q` searches community names and poll titles.
 #[route(GET, "/api/v1/public/polls")]
 #[operation_id = "list_polls"]
-#[responds(200, "A page, newest first", inline(Page<PublicPollListItem>))]
+#[responds(200, "A page, newest first", Page<PublicPollListItem>)]
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -74,7 +74,7 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
 /// List a community's public polls.
 #[route(GET, "/api/v1/public/communities/{community}/polls")]
 #[operation_id = "list"]
-#[responds(200, "A page, oldest first", inline(Page<PollListItem>))]
+#[responds(200, "A page, oldest first", Page<PollListItem>)]
 fn list_polls(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -129,7 +129,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 /// List the steps that a poll has taken, with the reasons given.
 #[route(GET, "/api/v1/public/polls/{poll}/steps")]
 #[operation_id = "steps_taken"]
-#[responds(200, "A page, oldest first", inline(Page<steps::StepView>))]
+#[responds(200, "A page, oldest first", Page<steps::StepView>)]
 fn list_steps(
     call: Call,
     path: PathParams<PublicPollPath>,
@@ -151,7 +151,7 @@ fn list_steps(
 /// notice.
 #[route(GET, "/api/v1/public/polls/{poll}/package.json")]
 #[operation_id = "package"]
-#[responds(200, "Canonical JSON", Object, headers("ETag"))]
+#[responds(200, "Canonical JSON", "application/json", headers("ETag"))]
 fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;

@@ -57,10 +57,16 @@ pub fn reference<T: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
     Ref::from_schema_name(T::name()).into()
 }
 
-/// Describes a type in place. A generic type needs this, because its name omits its parameters.
+/// Describes a type in place.
 pub fn inline<T: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
     T::schemas(schemas);
     T::schema()
+}
+
+/// Describes a page of a list in place, because the name of a generic type omits its items.
+pub fn page<P: ToSchema, Item: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
+    reference::<Item>(schemas);
+    inline::<P>(schemas)
 }
 
 impl Endpoint {
@@ -135,10 +141,14 @@ impl Success {
     }
 }
 
-/// The content of a body that is not JSON.
+/// The content of a body that no type describes.
 pub(super) fn describe_file(media_type: &str) -> Content {
-    let is_text = media_type.starts_with("text/");
-    let format = (!is_text).then_some(SchemaFormat::KnownFormat(KnownFormat::Binary));
+    let string = ObjectBuilder::new().schema_type(Type::String);
+    let schema = match media_type {
+        "application/json" => ObjectBuilder::new(),
+        _ if media_type.starts_with("text/") => string,
+        _ => string.format(Some(SchemaFormat::KnownFormat(KnownFormat::Binary))),
+    };
 
-    Content::new(Some(ObjectBuilder::new().schema_type(Type::String).format(format)))
+    Content::new(Some(schema))
 }

@@ -3,7 +3,6 @@
 import {
   CalendarDays,
   ChartNoAxesColumn,
-  ChevronRight,
   ClipboardList,
   Download,
   House,
@@ -24,7 +23,7 @@ import {
   type IconNode,
 } from 'lucide';
 import { people } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import GoRow from '../../base/parts/GoRow.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { namePart } from '../part-name.ts';
 import { linkTo, place } from '../place.ts';
@@ -68,16 +67,14 @@ const describeLink = (part: Part): { name: Bilingual; amount: Bilingual | undefi
 </script>
 
 <template>
-  <a
+  <GoRow
     v-for="{ part, name, amount } in parts.map((part) => ({ part, ...describeLink(part) }))"
     :key="part"
-    class="go"
+    :icon="ICONS[part]"
+    :label="name"
     :href="linkTo(part)"
     :aria-current="part === place.part ? 'page' : undefined"
   >
-    <AppIcon :icon="ICONS[part]" />
-    <span class="grow">{{ t(name) }}</span>
     <span v-if="amount" class="soft small keep">{{ t(amount) }}</span>
-    <AppIcon :icon="ChevronRight" />
-  </a>
+  </GoRow>
 </template>

@@ -10,7 +10,7 @@ import { area, people } from '../../base/figures.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { t } from '../../i18n/index.ts';
+import { bilingual, t } from '../../i18n/index.ts';
 import { certificateSays } from './certificate.ts';
 import ChoiceResult from './ChoiceResult.vue';
 import CommitteeResult from './CommitteeResult.vue';
@@ -27,9 +27,8 @@ import { sortRemarks } from './remarks.ts';
 import './result.css';
 import { TEXTS } from './ruling-words.ts';
 import RulingDetails from './RulingDetails.vue';
-import SecondTallyCard from './SecondTallyCard.vue';
 import SentenceList from './SentenceList.vue';
-import type { Result, ResultPoll } from './shape.ts';
+import type { Decided, Result, ResultPoll } from './shape.ts';
 import VerdictCard from './VerdictCard.vue';
 import { explainHiddenAreas, W as RESULT_TEXTS } from './words.ts';
 
@@ -52,15 +51,11 @@ defineSlots<{
 const agenda = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
 const items = computed(() => agenda.value.filter((_, index) => !result.annulled.includes(index)));
 const annulled = computed(() => agenda.value.filter((_, index) => result.annulled.includes(index)));
-const elections = computed(() =>
-  items.value.flatMap(({ item, number }) => (item.type === 'committee' ? [{ item, number }] : [])),
-);
-const choices = computed(() =>
-  items.value.flatMap(({ item, number }) => (item.type === 'choice' ? [{ item, number }] : [])),
-);
-const matters = computed(() =>
-  items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])),
-);
+const listItems = <Type extends Decided['type']>(type: Type) =>
+  items.value.filter(
+    (entry): entry is { item: Extract<Decided, { type: Type }>; number: number } => entry.item.type === type,
+  );
+const matters = computed(() => listItems('matter'));
 
 /** The tie-breaking draw, provided that repeating it on this device gives the same result. */
 const checkedLot = computed(() => {
@@ -78,6 +73,7 @@ const signed = useQuery(() =>
     return false;
   }),
 );
+const SECOND_TALLY = bilingual('另行统计（不是表决结果）', 'Second tally, not the result');
 const CHANNELS = ['electronic', 'paper', 'assisted'] as const;
 // Certified votes are always shown, even if the poll should not have accepted their method.
 const channels = computed(() => {
@@ -100,7 +96,7 @@ const channels = computed(() => {
     </section>
     <div class="side-by-side">
       <CommitteeResult
-        v-for="{ item, number } in elections"
+        v-for="{ item, number } in listItems('committee')"
         :key="number"
         :item="item"
         :number="number"
@@ -111,7 +107,7 @@ const channels = computed(() => {
         :is-public="isPublic"
       />
       <ChoiceResult
-        v-for="{ item, number } in choices"
+        v-for="{ item, number } in listItems('choice')"
         :key="number"
         :item="item"
         :number="number"
@@ -137,7 +133,14 @@ const channels = computed(() => {
     <DisclosureNote :remarks="remarks" />
     <p v-if="result.id_methods?.length" class="soft small">{{ t(describeOnlineBallots(result.id_methods)) }}</p>
     <slot name="registrations" />
-    <SecondTallyCard v-if="result.second_tally" :tally="result.second_tally" />
+    <!-- The tally that adds silent owners to the majority has no tags or bars, as it decides nothing. -->
+    <section v-if="result.second_tally" class="card">
+      <h2>{{ t(SECOND_TALLY) }}</h2>
+      <p>{{ t(result.second_tally.explanation) }}</p>
+      <ul v-if="result.second_tally.lines.length > 0" class="sentences">
+        <li v-for="(line, index) in result.second_tally.lines" :key="index">{{ t(line) }}</li>
+      </ul>
+    </section>
     <section v-if="result.rulings.length > 0" class="card rulings">
       <h2>{{ t(TEXTS.rulings) }}</h2>
       <RulingDetails
