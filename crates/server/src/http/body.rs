@@ -10,12 +10,13 @@ use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
-use serde_path_to_error::Segment;
+use serde_path_to_error::{Path, Segment};
 use utoipa::ToSchema;
 use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::http::body_errors;
+use crate::http::document::endpoint::{self, DescribeJson};
 use crate::http::handler_error::HandlerError;
 use crate::http::middleware;
 use crate::http::problem::{Code, Problem};
@@ -169,17 +170,11 @@ impl<T, const MAX: usize> Body<T, MAX> {
 
 /// Parses a JSON body. An error says which fields are invalid, but never includes their values.
 pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
-    // Windows tools save JSON with a byte order mark, which a parser may ignore (RFC 8259, 8.1).
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
-    check_raw_json(bytes)?;
+    let bytes = check_raw_json(bytes)?;
 
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
-    let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
-        let mut components = Vec::new();
-        T::schemas(&mut components);
-        let pointer = json_pointer(error.path());
-        HandlerError::Body(body_errors::explain(bytes, &pointer, &T::schema(), components))
-    })?;
+    let value = serde_path_to_error::deserialize(&mut deserializer)
+        .map_err(|error| explain(bytes, error.path(), endpoint::inline::<T>))?;
 
     deserializer
         .end()
@@ -187,8 +182,17 @@ pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
     Ok(value)
 }
 
-/// Rejects JSON that serde would accept but that the API does not allow.
-fn check_raw_json(bytes: &[u8]) -> Result<()> {
+fn explain(bytes: &[u8], path: &Path, describe: DescribeJson) -> HandlerError {
+    let mut components = Vec::new();
+    let schema = describe(&mut components);
+    HandlerError::Body(body_errors::explain(bytes, &json_pointer(path), &schema, components))
+}
+
+/// Rejects JSON that serde would accept but that the API does not allow. Returns the bytes to parse.
+fn check_raw_json(bytes: &[u8]) -> Result<&[u8]> {
+    // Windows tools save JSON with a byte order mark, which a parser may ignore (RFC 8259, 8.1).
+    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+
     // All bodies are objects, but serde also reads a struct from an array of its fields' values.
     if !bytes.trim_ascii_start().starts_with(b"{") {
         return Err(HandlerError::malformed("", ["应为 JSON 对象", "Expected a JSON object"]));
@@ -202,11 +206,11 @@ fn check_raw_json(bytes: &[u8]) -> Result<()> {
         ];
         return Err(HandlerError::malformed("", messages));
     }
-    Ok(())
+    Ok(bytes)
 }
 
 /// Builds a JSON pointer (RFC 6901), stopping at the first key that is unsafe to echo.
-fn json_pointer(path: &serde_path_to_error::Path) -> String {
+fn json_pointer(path: &Path) -> String {
     let parts = path.iter().take(16).map_while(|segment| match segment {
         Segment::Seq { index } => Some(format!("/{index}")),
         Segment::Map { key } if body_errors::is_field_name(key) => Some(format!("/{key}")),

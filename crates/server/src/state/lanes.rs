@@ -8,7 +8,6 @@
 //!
 //! Other work holds a thread while it waits at an entrance, so voters have threads of their own.
 
-use std::any::Any;
 use std::collections::VecDeque;
 use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -19,6 +18,8 @@ use actix_web::rt::time::timeout;
 use tokio::runtime::{Builder, Runtime};
 use tokio::sync::Semaphore;
 use yepiao_store::{Pool, StoreError};
+
+use crate::state::workers::{box_job, unbox};
 
 /// How many times longer than other work a voter waits. That makes 20 seconds, which outlasts the
 /// longest write, and is less than the 30 seconds after which the voting page gives up.
@@ -119,10 +120,7 @@ impl Lanes {
         &self,
         job: impl FnOnce() -> T + Send + 'static,
     ) -> Option<T> {
-        // With boxes, tokio's generic task code is compiled only once.
-        let job: Box<dyn FnOnce() -> Box<dyn Any + Send> + Send> = Box::new(|| Box::new(job()));
-        let value = self.voting_threads.as_ref()?.spawn_blocking(job).await.ok()?;
-        value.downcast().ok().map(|value| *value)
+        unbox(self.voting_threads.as_ref()?.spawn_blocking(box_job(job)).await.ok()?)
     }
 
     /// Like [`Self::run_for_voter`], for a caller who has proved nothing. Such callers wait for a

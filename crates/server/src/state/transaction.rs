@@ -3,7 +3,6 @@
 //!
 //! Requests, the scheduler and the command line all use this module, so that all of them retry.
 
-use std::convert::Infallible;
 use std::time::Instant;
 
 use chacha20::ChaCha20Rng;
@@ -22,7 +21,7 @@ use crate::state::service::Service;
 const MAX_ATTEMPTS: u8 = 4;
 
 /// An error type that reports whether retrying may succeed.
-pub trait Retryable {
+pub trait Retryable: From<Error> + From<StoreError> {
     /// Whether a concurrent transaction caused the error.
     fn is_contention(&self) -> bool;
 
@@ -41,100 +40,43 @@ impl Retryable for Error {
 }
 
 /// Runs a flow that only reads, on a consistent snapshot.
-pub fn read<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
-    read_in(Lane::Other, service, job)
+pub fn read<T, E: Retryable>(
+    service: &Service,
+    job: impl Fn(&mut Context<'_>) -> Result<T, E>,
+) -> Result<T, E> {
+    run(service, Lane::Other, false, &job)
 }
 
-pub(crate) fn read_in<T, E>(
+pub(crate) fn read_in<T, E: Retryable>(
     lane: Lane,
     service: &Service,
     job: impl Fn(&mut Context<'_>) -> Result<T, E>,
-) -> Result<T, E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
+) -> Result<T, E> {
     run(service, lane, false, &job)
 }
 
 /// Runs a flow that changes data. Either all of its changes are stored or none.
-pub fn write<T, E>(
+pub fn write<T, E: Retryable>(
     service: &Service,
     job: impl Fn(&mut Context<'_>) -> Result<T, E>,
-) -> Result<T, E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
-    write_in(Lane::Other, service, job)
+) -> Result<T, E> {
+    run(service, Lane::Other, true, &job)
 }
 
-pub(crate) fn write_in<T, E>(
+pub(crate) fn write_in<T, E: Retryable>(
     lane: Lane,
     service: &Service,
     job: impl Fn(&mut Context<'_>) -> Result<T, E>,
-) -> Result<T, E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
+) -> Result<T, E> {
     run(service, lane, true, &job)
 }
 
-/// The outcome of a dry run. Always returned as an error, so that the transaction is rolled back.
-enum DryRunOutcome<T, E> {
-    Succeeded(T),
-    Failed(E),
-}
-
-impl<T, E: Retryable> Retryable for DryRunOutcome<T, E> {
-    fn is_contention(&self) -> bool {
-        matches!(self, Self::Failed(error) if error.is_contention())
-    }
-
-    fn is_busy(&self) -> bool {
-        matches!(self, Self::Failed(error) if error.is_busy())
-    }
-}
-
-impl<T, E: From<Error>> From<Error> for DryRunOutcome<T, E> {
-    fn from(error: Error) -> Self {
-        Self::Failed(error.into())
-    }
-}
-
-impl<T, E: From<StoreError>> From<StoreError> for DryRunOutcome<T, E> {
-    fn from(error: StoreError) -> Self {
-        Self::Failed(error.into())
-    }
-}
-
-/// Runs a flow that changes data, then rolls back all of its changes. Returns the flow's result.
-pub(crate) fn dry_run<T, E>(
-    service: &Service,
-    job: impl Fn(&mut Context<'_>) -> Result<T, E>,
-) -> Result<T, E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
-    let result: Result<Infallible, DryRunOutcome<T, E>> = write(service, |ctx| {
-        Err(job(ctx).map_or_else(DryRunOutcome::Failed, DryRunOutcome::Succeeded))
-    });
-    match result {
-        Err(DryRunOutcome::Succeeded(value)) => Ok(value),
-        Err(DryRunOutcome::Failed(error)) => Err(error),
-    }
-}
-
-fn run<T, E>(
+pub(crate) fn run<T, E: Retryable>(
     service: &Service,
     lane: Lane,
     is_write: bool,
     job: &dyn Fn(&mut Context<'_>) -> Result<T, E>,
-) -> Result<T, E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
+) -> Result<T, E> {
     let mut value = None;
     run_with_retries(service, lane, is_write, &mut |ctx| {
         job(ctx).map(|output| value = Some(output))
@@ -146,15 +88,12 @@ where
 
 /// The retry loop. It takes a `dyn` closure, so that the pool and transaction code is not compiled
 /// again for each flow.
-fn run_with_retries<E>(
+fn run_with_retries<E: Retryable>(
     service: &Service,
     lane: Lane,
     is_write: bool,
     job: &mut dyn FnMut(&mut Context<'_>) -> Result<(), E>,
-) -> Result<(), E>
-where
-    E: Retryable + From<Error> + From<StoreError>,
-{
+) -> Result<(), E> {
     let start = Instant::now();
     let _permits = service.lanes().enter(lane, is_write)?;
     // The lanes cannot order a row's lock, or a write by another process, so a voter tries again.
@@ -207,21 +146,18 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
     let identity = identity.as_ref();
     let heads = service.written_heads().list(now);
 
-    if store::read(connection, |conn| {
+    let is_intact = store::read(connection, |conn| {
         continuity::is_database_intact(&mut service.context(conn, now, &mut rng), identity, &heads)
-    })? {
+    })?;
+    if is_intact {
         return Ok(());
     }
 
-    let replication = service.replication();
-    if store::write(connection, |conn| {
-        continuity::adopt_database(
-            &mut service.context(conn, now, &mut rng),
-            identity,
-            &heads,
-            replication,
-        )
-    })? {
+    let has_paused = store::write(connection, |conn| {
+        let ctx = &mut service.context(conn, now, &mut rng);
+        continuity::adopt_database(ctx, identity, &heads, service.replication())
+    })?;
+    if has_paused {
         tracing::error!(
             "the database is a backup or a promoted standby and may lack votes: polls take none until `yepiao admin resume`; `yepiao doctor` lists them"
         );

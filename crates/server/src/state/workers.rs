@@ -6,13 +6,24 @@ use std::sync::Arc;
 use actix_web::web;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-/// Runs `job` on the thread pool. Returns `None` during shutdown. The job and its result are boxed,
-/// so that tokio's generic task code is compiled only once.
+/// A job's result with its type erased, so that the code that runs jobs is compiled only once.
+pub(crate) type AnyValue = Box<dyn Any + Send>;
+pub(crate) type AnyJob = Box<dyn FnOnce() -> AnyValue + Send>;
+
+pub(crate) fn box_job<T: Send + 'static>(job: impl FnOnce() -> T + Send + 'static) -> AnyJob {
+    Box::new(|| Box::new(job()))
+}
+
+/// Returns `None` if the value has another type.
+pub(crate) fn unbox<T: 'static>(value: AnyValue) -> Option<T> {
+    value.downcast().ok().map(|value| *value)
+}
+
+/// Runs `job` on the thread pool. Returns `None` during shutdown.
 pub(crate) async fn run_blocking<T: Send + 'static>(
     job: impl FnOnce() -> T + Send + 'static,
 ) -> Option<T> {
-    let job: Box<dyn FnOnce() -> Box<dyn Any + Send> + Send> = Box::new(|| Box::new(job()));
-    web::block(job).await.ok()?.downcast().ok().map(|value| *value)
+    unbox(web::block(box_job(job)).await.ok()?)
 }
 
 /// Limits how many jobs of one kind run at once. Jobs start in order of arrival.
@@ -32,7 +43,7 @@ impl Workers {
         &self,
         job: impl FnOnce() -> T + Send + 'static,
     ) -> Option<T> {
-        self.run_with_permits(1, job).await
+        unbox(self.run_with_permits(1, box_job(job)).await?)
     }
 
     /// Like [`Self::run`], but no other job runs at the same time.
@@ -40,7 +51,7 @@ impl Workers {
         &self,
         job: impl FnOnce() -> T + Send + 'static,
     ) -> Option<T> {
-        self.run_with_permits(self.count, job).await
+        unbox(self.run_with_permits(self.count, box_job(job)).await?)
     }
 
     /// Takes workers out of service until the permit is dropped. Returns `None` during shutdown.
@@ -48,19 +59,15 @@ impl Workers {
         self.permits.clone().acquire_many_owned(count.into()).await.ok()
     }
 
-    async fn run_with_permits<T: Send + 'static>(
-        &self,
-        count: u8,
-        job: impl FnOnce() -> T + Send + 'static,
-    ) -> Option<T> {
+    async fn run_with_permits(&self, count: u8, job: AnyJob) -> Option<AnyValue> {
         let permits = self.reserve(count).await?;
 
         // The job owns the permits, because it goes on if a disconnect cancels this future.
-        run_blocking(move || {
+        let job: AnyJob = Box::new(move || {
             let _permits = permits;
             job()
-        })
-        .await
+        });
+        web::block(job).await.ok()
     }
 }
 

@@ -46,7 +46,7 @@ use crate::state::cast_token::CastClaims;
 use crate::state::guide::Source;
 use crate::state::limits::{Submission, client_network};
 use crate::state::service::Service;
-use crate::state::workers::run_blocking;
+use crate::state::workers::{AnyJob, AnyValue, box_job, run_blocking};
 
 /// The `body` argument of [`StaffCall::write`] for requests without a body.
 pub const NO_BODY: Bytes = Bytes::new();
@@ -244,6 +244,10 @@ impl Call {
         T: Send + 'static,
         F: FnOnce() -> T + Send + 'static,
     {
+        self.unbox(self.compute(box_job(job)).await?)
+    }
+
+    async fn compute(&self, job: AnyJob) -> Result<AnyValue, Problem> {
         if let Some(reservation) = self.reservation.get().cloned() {
             let job = move || {
                 let _reservation = reservation;

@@ -7,8 +7,7 @@ use yepiao_flows::accounts::password::{self, Password};
 
 use crate::Result;
 use crate::http::call::Call;
-use crate::http::handler_error::HandlerError;
-use crate::http::problem::{Code, Problem};
+use crate::http::problem::Problem;
 use crate::state::transaction;
 
 impl Call {
@@ -38,9 +37,6 @@ impl Call {
     {
         let service = self.service.clone();
         let job = move || job(&mut transaction::new_rng(&service)?);
-        let result = self.service.hash_workers().run(job).await;
-        result
-            .unwrap_or(Err(HandlerError::Code(Code::Busy)))
-            .map_err(|failure| self.problem(failure))
+        self.to_value(self.service.hash_workers().run(job).await)
     }
 }

@@ -11,6 +11,7 @@ use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::http::reply;
 use crate::http::request_id::request_id;
+use crate::state::workers::{self, AnyValue};
 
 impl Call {
     /// Converts the result of a query to an HTTP response.
@@ -18,6 +19,15 @@ impl Call {
         result
             .map(|response| self.send_conditional(response))
             .map_err(|failure| self.problem(failure))
+    }
+
+    /// Converts the outcome of a job, which is `None` if no thread has run it.
+    pub(super) fn to_value<T>(&self, outcome: Option<Result<T>>) -> Result<T, Problem> {
+        outcome.unwrap_or(Err(Code::Busy.into())).map_err(|failure| self.problem(failure))
+    }
+
+    pub(super) fn unbox<T: 'static>(&self, value: AnyValue) -> Result<T, Problem> {
+        workers::unbox(value).ok_or_else(|| self.problem(Code::Internal.into()))
     }
 
     /// Sends the reply, or 304 if the caller already has this version.

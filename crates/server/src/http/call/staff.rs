@@ -15,7 +15,10 @@ use crate::http::call::transactions::CallerFlow;
 use crate::http::call::{Call, PendingAnswer, ReplyOrRefusal};
 use crate::http::problem::{Code, Problem};
 use crate::http::router;
+use crate::state::workers::AnyValue;
 use crate::{PathParams, Result};
+
+type GuardedFlow<G, T> = Box<dyn Fn(&mut Context<'_>, &G) -> Result<T> + Send>;
 
 /// A [`Call`] whose work receives `G`, the proof that the caller passed the route's [`Access`].
 ///
@@ -66,7 +69,7 @@ impl<G: 'static> StaffCall<G> {
     where
         F: Fn(&mut Context<'_>, &G) -> Result<Reply> + Send + 'static,
     {
-        let job = self.guard(job);
+        let job = self.guard(Box::new(job));
         self.call.query_signed_in_and_respond(job)
     }
 
@@ -85,7 +88,7 @@ impl<G: 'static> StaffCall<G> {
     where
         F: Fn(&mut Context<'_>, &G) -> Result<ReplyOrRefusal> + Send + 'static,
     {
-        let job = self.guard(job);
+        let job = self.guard(Box::new(job));
         self.call.write_and_respond(body, job)
     }
 
@@ -94,7 +97,7 @@ impl<G: 'static> StaffCall<G> {
     where
         F: Fn(&mut Context<'_>, &G) -> Result<Reply> + Send + 'static,
     {
-        let job = self.guard(job);
+        let job = self.guard(Box::new(job));
         self.call.dry_run_and_respond(job)
     }
 
@@ -104,8 +107,8 @@ impl<G: 'static> StaffCall<G> {
     where
         F: Fn(&mut Context<'_>, &G) -> Result<Reply> + Send + 'static,
     {
-        let job = self.guard(move |ctx, access| job(ctx, access).map(Ok));
-        self.run_write(body, job).await?.map_err(|refusal| self.problem(refusal.into()))
+        let job = self.guard(Box::new(move |ctx, access| job(ctx, access).map(Ok)));
+        self.run_write(body, job).await
     }
 
     /// Runs a write and returns a value, for handlers with several steps.
@@ -114,7 +117,7 @@ impl<G: 'static> StaffCall<G> {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &G) -> Result<T> + Send + 'static,
     {
-        self.run_signed_in(true, self.guard(job)).await
+        self.unbox(self.run_signed_in(true, self.guard_value(job)).await?)
     }
 
     /// Like [`Self::write_value`], for a witness who confirms a voter's identity. See
@@ -124,15 +127,15 @@ impl<G: 'static> StaffCall<G> {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &G) -> Result<T> + Send + 'static,
     {
-        let check_access = self.guard(|_, _| Ok(()));
+        let check_access = self.guard(Box::new(|_, _| Ok(())));
         let identify: CallerFlow<String> = Box::new(move |ctx, caller| {
             check_access(ctx, caller)?;
             Ok(caller.account.to_string())
         });
 
         let identify = self.authenticate(true, identify).await?;
-        let job = self.authenticate(true, self.guard(job)).await?;
-        self.write_for_voter(identify, job).await
+        let job = self.authenticate(true, self.guard_value(job)).await?;
+        self.unbox(self.write_in_lane(identify, job).await?)
     }
 
     /// Runs a query and returns a value, for handlers whose further work should not hold a database
@@ -142,7 +145,7 @@ impl<G: 'static> StaffCall<G> {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &G) -> Result<T> + Send + 'static,
     {
-        self.run_signed_in(false, self.guard(job)).await
+        self.unbox(self.run_signed_in(false, self.guard_value(job)).await?)
     }
 
     /// Runs only the access check, so that a stranger cannot make the service read a large body.
@@ -150,10 +153,14 @@ impl<G: 'static> StaffCall<G> {
         self.query_value(|_, _| Ok(())).await
     }
 
-    fn guard<T>(
+    fn guard_value<T: Send + 'static>(
         &self,
         job: impl Fn(&mut Context<'_>, &G) -> Result<T> + Send + 'static,
-    ) -> CallerFlow<T> {
+    ) -> CallerFlow<AnyValue> {
+        self.guard::<AnyValue>(Box::new(move |ctx, access| Ok(Box::new(job(ctx, access)?))))
+    }
+
+    fn guard<T: 'static>(&self, job: GuardedFlow<G, T>) -> CallerFlow<T> {
         let access = self.access;
         let target = self.target.clone();
         Box::new(move |ctx, caller| {

@@ -1,5 +1,8 @@
 //! Runs a handler's work in a transaction, with authentication and idempotent replays.
 
+use std::cell::Cell;
+use std::convert::Infallible;
+
 use actix_web::web::Bytes;
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::accounts::idempotency::{self, IdempotentRequest, Reply};
@@ -7,18 +10,58 @@ use yepiao_flows::{Context, Error};
 use yepiao_store::StoreError;
 
 use crate::Result;
-use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal, run_blocking};
+use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal};
 use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::http::reply;
+use crate::state::lanes::Lane;
+use crate::state::service::Service;
 use crate::state::transaction;
+use crate::state::workers::{AnyValue, run_blocking};
 
 /// The work that a handler runs in a transaction. It is boxed so that the pool, transaction and
-/// retry code is compiled only once.
+/// retry code is not compiled again for each handler.
 pub(super) type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T> + Send>;
 
 /// Like [`Flow`], for a signed-in caller.
 pub(super) type CallerFlow<T> = Box<dyn Fn(&mut Context<'_>, &Caller) -> Result<T> + Send>;
+
+/// Also boxes the result, which [`Call::unbox`] takes out again.
+pub(super) fn box_flow<T: Send + 'static>(
+    job: impl Fn(&mut Context<'_>) -> Result<T> + Send + 'static,
+) -> Flow<AnyValue> {
+    Box::new(move |ctx| Ok(Box::new(job(ctx)?)))
+}
+
+/// The parts of a request by which a repetition is recognised.
+struct RequestIdentity {
+    key: Result<Option<String>, Code>,
+    method: String,
+    path: String,
+    body: Bytes,
+}
+
+impl RequestIdentity {
+    fn new(call: &Call, body: Bytes) -> Self {
+        Self {
+            key: call.idempotency_key.clone(),
+            method: call.request.method().to_string(),
+            path: call.request.path().to_owned(),
+            body,
+        }
+    }
+
+    /// `None` if the request has no `Idempotency-Key`.
+    fn to_request(&self, caller: Option<&Caller>) -> Result<Option<IdempotentRequest>, Code> {
+        let key = self.key.as_ref().map_err(|code| *code)?;
+        let parts = [self.method.as_bytes(), self.path.as_bytes(), &self.body];
+
+        Ok(key.as_ref().map(|key| match caller {
+            Some(caller) => IdempotentRequest::new(caller, key, &parts),
+            None => IdempotentRequest::for_visitor(key, &parts),
+        }))
+    }
+}
 
 impl Call {
     pub(super) fn query_signed_in_and_respond(self, job: CallerFlow<Reply>) -> PendingAnswer {
@@ -42,101 +85,61 @@ impl Call {
         body: Bytes,
         job: CallerFlow<ReplyOrRefusal>,
     ) -> PendingAnswer {
-        Box::pin(async move { self.send_reply_or_refusal(self.run_write(body, job).await?) })
+        Box::pin(async move { self.run_write(body, job).await.map(reply::send) })
     }
 
     pub(super) fn dry_run_and_respond(self, job: CallerFlow<Reply>) -> PendingAnswer {
         let service = self.service.clone();
         Box::pin(async move {
             let job = self.authenticate(true, job).await?;
-            let result = run_blocking(move || transaction::dry_run(&service, job)).await;
-            result
-                .unwrap_or(Err(HandlerError::Code(Code::Busy)))
-                .map(reply::send)
-                .map_err(|failure| self.problem(failure))
+            self.to_value(run_blocking(move || dry_run(&service, &job)).await).map(reply::send)
         })
     }
 
     /// Returns the reply that a signed-in write stored for the same request, for handlers
     /// that act outside the database.
     pub async fn find_stored_reply(&self, body: Bytes) -> Result<Option<Reply>, Problem> {
-        let Some(key) = self.idempotency_key.clone().map_err(|code| self.problem(code.into()))?
-        else {
+        if self.idempotency_key.clone().map_err(|code| self.problem(code.into()))?.is_none() {
             return Ok(None);
-        };
+        }
 
-        let method = self.request.method().to_string();
-        let path = self.request.path().to_owned();
-        self.run_signed_in(
-            true,
-            Box::new(move |ctx, caller| {
-                let request = IdempotentRequest::new(
-                    caller,
-                    &key,
-                    &[method.as_bytes(), path.as_bytes(), &body],
-                );
-                let stored = idempotency::find_reply(ctx, &request)?;
-                Ok(stored
-                    .map(|stored| reply::with_header(stored, "Idempotent-Replayed", "true".into())))
-            }),
-        )
-        .await
+        let identity = RequestIdentity::new(self, body);
+        let find: CallerFlow<Option<Reply>> = Box::new(move |ctx, caller| {
+            let request = identity.to_request(Some(caller))?;
+            request.map_or(Ok(None), |request| find_replay(ctx, &request))
+        });
+        self.run_signed_in(true, find).await
     }
 
     pub(super) async fn run_write(
         &self,
         body: Bytes,
         job: CallerFlow<ReplyOrRefusal>,
-    ) -> Result<ReplyOrRefusal, Problem> {
-        let key = self.idempotency_key.clone();
-        let method = self.request.method().to_string();
-        let path = self.request.path().to_owned();
+    ) -> Result<Reply, Problem> {
+        let identity = RequestIdentity::new(self, body);
+        let job: CallerFlow<ReplyOrRefusal> = Box::new(move |ctx, caller| {
+            run_idempotent(ctx, identity.to_request(Some(caller))?, |ctx| job(ctx, caller))
+        });
 
-        self.run_signed_in(
-            true,
-            Box::new(move |ctx, caller| {
-                let request = key.as_ref().map_err(|code| *code)?.as_ref();
-                let request = request.map(|key| {
-                    IdempotentRequest::new(
-                        caller,
-                        key,
-                        &[method.as_bytes(), path.as_bytes(), &body],
-                    )
-                });
-                run_idempotent(ctx, request.as_ref(), |ctx| job(ctx, caller))
-            }),
-        )
-        .await
+        self.run_signed_in(true, job).await?.map_err(|refusal| self.problem(refusal.into()))
     }
 
     /// Runs a write that needs no sign-in. With an `Idempotency-Key` the reply is stored, and sent
     /// again if the same request is repeated, for example by a phone that lost its connection.
-    pub async fn write_anonymous<F>(&self, body: Bytes, job: F) -> Answer
+    pub fn write_anonymous<F>(&self, body: Bytes, job: F) -> impl Future<Output = Answer>
     where
         F: Fn(&mut Context<'_>) -> Result<ReplyOrRefusal> + Send + 'static,
     {
-        let key = self.idempotency_key.clone();
-        let method = self.request.method().to_string();
-        let path = self.request.path().to_owned();
-
-        let future = self.run_transaction(
-            true,
-            Box::new(move |ctx| {
-                let request = key.as_ref().map_err(|code| *code)?.as_ref();
-                let request = request.map(|key| {
-                    IdempotentRequest::for_visitor(
-                        key,
-                        &[method.as_bytes(), path.as_bytes(), &body],
-                    )
-                });
-                run_idempotent(ctx, request.as_ref(), &job)
-            }),
-        );
-        self.send_reply_or_refusal(future.await?)
+        self.write_for_visitor(body, Box::new(job))
     }
 
-    fn send_reply_or_refusal(&self, result: ReplyOrRefusal) -> Answer {
-        result.map(reply::send).map_err(|refusal| self.problem(refusal.into()))
+    async fn write_for_visitor(&self, body: Bytes, job: Flow<ReplyOrRefusal>) -> Answer {
+        let identity = RequestIdentity::new(self, body);
+        let job: Flow<ReplyOrRefusal> =
+            Box::new(move |ctx| run_idempotent(ctx, identity.to_request(None)?, &job));
+
+        let outcome = self.run_transaction(true, job).await?;
+        outcome.map(reply::send).map_err(|refusal| self.problem(refusal.into()))
     }
 
     /// Runs a write that needs no sign-in and returns a value, for handlers with several steps.
@@ -145,7 +148,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>) -> Result<T> + Send + 'static,
     {
-        self.run_transaction(true, Box::new(job)).await
+        self.unbox(self.run_transaction(true, box_flow(job)).await?)
     }
 
     /// Runs a query that needs no sign-in and returns a value, for handlers with several steps.
@@ -154,7 +157,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>) -> Result<T> + Send + 'static,
     {
-        self.run_transaction(false, Box::new(job)).await
+        self.unbox(self.run_transaction(false, box_flow(job)).await?)
     }
 
     pub(super) async fn run_signed_in<T: Send + 'static>(
@@ -174,20 +177,15 @@ impl Call {
         let service = self.service.clone();
         // The job goes on if the client disconnects.
         let reservation = self.reservation.get().cloned();
-        let result = run_blocking(move || {
-            let result = if is_write {
-                transaction::write(&service, job)
-            } else {
-                transaction::read(&service, job)
-            };
+        let outcome = run_blocking(move || {
+            let result = transaction::run(&service, Lane::Other, is_write, &job);
+            // The job may own the import for which the memory is reserved.
+            drop(job);
             drop(reservation);
             result
         });
 
-        result
-            .await
-            .unwrap_or(Err(HandlerError::Code(Code::Busy)))
-            .map_err(|failure| self.problem(failure))
+        self.to_value(outcome.await)
     }
 
     /// Returns a flow that checks the request's credential and then runs `job` for its account.
@@ -205,35 +203,46 @@ impl Call {
     }
 }
 
+/// Runs a flow that changes data, then rolls back all of its changes.
+fn dry_run(service: &Service, job: &Flow<Reply>) -> Result<Reply> {
+    let reply = Cell::new(None);
+    // Only an error rolls a transaction back.
+    let Err(error) = transaction::write(service, |ctx| -> Result<Infallible> {
+        reply.set(Some(job(ctx)?));
+        Err(Code::Internal.into())
+    });
+
+    reply.into_inner().ok_or(error)
+}
+
+fn find_replay(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<Option<Reply>> {
+    let stored = idempotency::find_reply(ctx, request)?;
+    Ok(stored.map(|stored| reply::with_header(stored, "Idempotent-Replayed", "true".into())))
+}
+
 /// Runs `job`, or returns the stored reply if the same request was made before.
 fn run_idempotent(
     ctx: &mut Context<'_>,
-    request: Option<&IdempotentRequest>,
+    request: Option<IdempotentRequest>,
     job: impl FnOnce(&mut Context<'_>) -> Result<ReplyOrRefusal>,
 ) -> Result<ReplyOrRefusal> {
-    let Some(request) = request else { return job(ctx) };
-    if let Some(stored) = idempotency::find_reply(ctx, request)? {
-        return Ok(Ok(reply::with_header(stored, "Idempotent-Replayed", "true".into())));
+    let Some(request) = &request else { return job(ctx) };
+    if let Some(stored) = find_replay(ctx, request)? {
+        return Ok(Ok(stored));
     }
 
     let result = job(ctx);
     match &result {
         Ok(Ok(response)) => idempotency::save(ctx, request, response)?,
+        // The database failed, so this transaction cannot be used any more.
+        Err(HandlerError::Flow(Error::Internal(_))) => {}
         // Two requests with the same key can run at once. The second may be refused because of the
         // changes made by the first. Report a conflict in that case, so that the transaction is
         // retried and finds the stored reply.
-        outcome
-            if !is_db_failure(outcome)
-                && matches!(idempotency::find_reply(ctx, request), Ok(Some(_))) =>
-        {
+        _ if matches!(idempotency::find_reply(ctx, request), Ok(Some(_))) => {
             return Err(StoreError::Conflict.into());
         }
         _ => {}
     }
     result
-}
-
-/// Whether the database failed, so that this transaction cannot be used any more.
-fn is_db_failure(result: &Result<ReplyOrRefusal>) -> bool {
-    matches!(result, Err(HandlerError::Flow(Error::Internal(_))))
 }

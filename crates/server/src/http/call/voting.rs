@@ -5,12 +5,13 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::{Context, Error};
 
 use crate::Result;
-use crate::http::call::transactions::Flow;
+use crate::http::call::transactions::{Flow, box_flow};
 use crate::http::call::{Call, PendingAnswer};
 use crate::http::handler_error::HandlerError;
-use crate::http::problem::{Code, Problem};
+use crate::http::problem::Problem;
 use crate::state::lanes::{Lane, OpenRead};
 use crate::state::transaction;
+use crate::state::workers::AnyValue;
 
 impl Call {
     /// Runs a query that a voter needs. Anybody can ask for it, so its cost must not depend on the
@@ -47,8 +48,15 @@ impl Call {
         I: Fn(&mut Context<'_>) -> Result<String> + Send + 'static,
         F: Fn(&mut Context<'_>) -> Result<T> + Send + 'static,
     {
-        let job: Flow<T> = Box::new(job);
-        if self.choose_lane(Box::new(identify)).await? == Lane::Other {
+        self.unbox(self.write_in_lane(Box::new(identify), box_flow(job)).await?)
+    }
+
+    pub(super) async fn write_in_lane(
+        &self,
+        identify: Flow<String>,
+        job: Flow<AnyValue>,
+    ) -> Result<AnyValue, Problem> {
+        if self.choose_lane(identify).await? == Lane::Other {
             return self.run_transaction(true, job).await;
         }
 
@@ -65,9 +73,5 @@ impl Call {
 
         let is_voter = key.await?.is_some_and(|key| self.service.limits().allow_voting_write(&key));
         Ok(if is_voter { Lane::Voting } else { Lane::Other })
-    }
-
-    fn to_value<T>(&self, outcome: Option<Result<T>>) -> Result<T, Problem> {
-        outcome.unwrap_or(Err(Code::Busy.into())).map_err(|failure| self.problem(failure))
     }
 }
