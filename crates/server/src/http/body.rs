@@ -1,10 +1,10 @@
 //! Request bodies: JSON of limited size, parsed only after the caller's permissions were checked.
 
-use std::future::Future;
 use std::marker::PhantomData;
 use std::pin::Pin;
 use std::time::Duration;
 
+use actix_web::http::header::{AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE};
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
@@ -18,6 +18,7 @@ use crate::Result;
 use crate::http::body_errors;
 use crate::http::document::endpoint::{self, DescribeJson};
 use crate::http::handler_error::HandlerError;
+use crate::http::headers::header_text;
 use crate::http::middleware;
 use crate::http::problem::{Code, Problem};
 use crate::state::service::Service;
@@ -80,35 +81,21 @@ async fn receive_body(
     mut payload: dev::Payload,
     max_bytes: usize,
 ) -> actix_web::Result<Result<Bytes, Code>> {
-    let is_json =
-        request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(
-            |value| {
-                let media_type = value.split(';').next().unwrap_or("").trim();
-                media_type.eq_ignore_ascii_case("application/json")
-            },
-        );
+    let media_type = header_text(&request, CONTENT_TYPE).split(';').next().unwrap_or("");
+    let is_json = media_type.trim().eq_ignore_ascii_case("application/json");
     let payload = Payload::from_request(&request, &mut payload).await?;
 
-    let permit = match request
-        .app_data::<Data<Service>>()
-        .filter(|service| max_bytes > DEFAULT_MAX_BYTES && needs_permit(&request, service))
+    let mut permit = None;
+    if let Some(service) = request.app_data::<Data<Service>>()
+        && max_bytes > DEFAULT_MAX_BYTES
+        && needs_permit(&request, service)
     {
-        Some(service) => {
-            match service
-                .uploads()
-                .json_body_slots
-                .acquire(
-                    middleware::client_address(&request, service.proxy_count()),
-                    announced_length(&request),
-                )
-                .await
-            {
-                Ok(permit) => Some(permit),
-                Err(code) => return Ok(Err(code)),
-            }
+        let address = middleware::client_address(&request, service.proxy_count());
+        match service.uploads().json_body_slots.acquire(address, announced_length(&request)).await {
+            Ok(slot) => permit = Some(slot),
+            Err(code) => return Ok(Err(code)),
         }
-        None => None,
-    };
+    }
 
     Ok(match timeout(receive_timeout(max_bytes), payload.to_bytes_limited(max_bytes)).await {
         Ok(Ok(Ok(bytes))) if is_json => Ok(match permit {
@@ -125,13 +112,13 @@ async fn receive_body(
 }
 
 pub(crate) fn announced_length(request: &HttpRequest) -> Option<usize> {
-    request.headers().get("content-length")?.to_str().ok()?.parse().ok()
+    header_text(request, CONTENT_LENGTH).parse().ok()
 }
 
 /// Whether the body may be large and the caller has no valid token. Such bodies need a permit, so
 /// they cannot exhaust memory.
 fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
-    let header = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
+    let token = header_text(request, AUTHORIZATION).split_whitespace().nth(1);
     let is_small_body = announced_length(request).is_some_and(|length| length <= DEFAULT_MAX_BYTES);
     let is_valid_token = |token| {
         let tokens = service.tokens();
@@ -142,10 +129,7 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
             })
     };
 
-    !is_small_body
-        && !header("authorization")
-            .and_then(|value| value.split_whitespace().nth(1))
-            .is_some_and(is_valid_token)
+    !is_small_body && !token.is_some_and(is_valid_token)
 }
 
 impl<T: DeserializeOwned + ToSchema, const MAX: usize> Body<T, MAX> {

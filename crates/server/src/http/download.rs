@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use yepiao_store::base::file::File;
 
 use crate::background::counting::{CachedFile, FileBody};
+use crate::http::headers::build_etag;
 use crate::http::range::RequestedRange;
 use crate::state::annex_cache;
 use crate::{Answer, Call, Code};
@@ -34,9 +36,7 @@ impl Download {
         let Self { media, disposition, policy, cache } = self;
         let length = file.length;
 
-        let mut etag = file.digest.to_string();
-        etag.truncate(32);
-        let etag = format!("\"{etag}\"");
+        let etag = build_etag(file.digest);
         let not_modified = call.has_cached(&etag);
 
         // If the file has changed, a range would not match what the client already has, so the
@@ -67,10 +67,8 @@ impl Download {
         let range = match range {
             RequestedRange::Bytes(range) => {
                 let last = range.end.saturating_sub(1);
-                response.insert_header((
-                    header::CONTENT_RANGE,
-                    format!("bytes {}-{last}/{length}", range.start),
-                ));
+                let content_range = format!("bytes {}-{last}/{length}", range.start);
+                response.insert_header((header::CONTENT_RANGE, content_range));
                 range
             }
             RequestedRange::Whole | RequestedRange::Unsatisfiable => 0..length,
@@ -115,13 +113,6 @@ pub(crate) fn inline_disposition(title: &str, fallback: &str, extension: &str) -
         .map_or(title, |(stem, _)| stem);
     let name: String = title.chars().take(MAX_NAME_LEN).map(sanitise_character).collect();
 
-    let encode = |byte: u8| {
-        if byte.is_ascii_alphanumeric() {
-            char::from(byte).to_string()
-        } else {
-            format!("%{byte:02X}")
-        }
-    };
-    let encoded: String = name.bytes().map(encode).collect();
+    let encoded = utf8_percent_encode(&name, NON_ALPHANUMERIC);
     format!("inline; filename=\"{fallback}.{extension}\"; filename*=UTF-8''{encoded}.{extension}")
 }

@@ -2,13 +2,24 @@
 
 use std::str;
 
+use actix_web::HttpRequest;
 use actix_web::http::header::{self, HeaderMap, HeaderName};
+use yepiao_crypto::hash::Digest;
 use yepiao_flows::Refusal;
 
 use crate::http::problem::Code;
 
 /// Apache and Caddy append one of these to the ETag of a response that they compress.
 const COMPRESSION_SUFFIXES: [&str; 3] = ["-gzip", "-br", "-zstd"];
+
+/// The first header with this name. Empty if it is missing or not ASCII.
+pub(crate) fn header_text(request: &HttpRequest, name: HeaderName) -> &str {
+    request.headers().get(name).and_then(|value| value.to_str().ok()).unwrap_or("")
+}
+
+pub(crate) fn build_etag(content: Digest) -> String {
+    format!("\"{:.32}\"", content.to_string())
+}
 
 /// Returns the items of a list, which may be spread over several header lines. An item that is not
 /// UTF-8 becomes an empty string, so that it neither hides nor shifts the others.
@@ -35,7 +46,7 @@ pub(crate) fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (&str, &str)>
 /// but ours name a version of the resource, which compression does not change.
 pub(crate) fn original_etag(etag: &str) -> Option<&str> {
     let quoted = etag.strip_prefix("W/").unwrap_or(etag);
-    let text = quoted.strip_prefix('"')?.strip_suffix('"')?;
+    let text = quoted.strip_circumfix('"', '"')?;
 
     let without_suffix = COMPRESSION_SUFFIXES.iter().find_map(|suffix| text.strip_suffix(suffix));
     Some(without_suffix.unwrap_or(text))

@@ -7,7 +7,9 @@ use std::time::Instant;
 
 use actix_web::body::{EitherBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
-use actix_web::http::header::{CACHE_CONTROL, HeaderName, HeaderValue, VARY, X_FORWARDED_FOR};
+use actix_web::http::header::{
+    CACHE_CONTROL, HeaderMap, HeaderName, HeaderValue, VARY, X_FORWARDED_FOR,
+};
 use actix_web::middleware::Next;
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse, ResponseError as _, web};
 use percent_encoding::percent_decode_str;
@@ -75,12 +77,7 @@ pub(crate) async fn middleware(
     } else if let Some(preflight) = service.allowed_origins().answer_preflight(request.request()) {
         request.into_response(preflight).map_into_right_body()
     } else {
-        match next.call(request).await {
-            Ok(response) => response.map_into_left_body(),
-            // Extractor errors have already been converted to responses. This arm handles errors
-            // that have no request attached.
-            Err(error) => return Err(error),
-        }
+        next.call(request).await?.map_into_left_body()
     };
 
     // Use the route pattern instead of the path, because patterns contain no ids and there are few
@@ -102,14 +99,10 @@ pub(crate) async fn middleware(
     let headers = response.headers_mut();
     service.allowed_origins().add_headers(&request, headers);
     add_security_headers(headers, service.is_https());
-    if let Ok(value) = HeaderValue::from_str(&id) {
-        headers.insert(HeaderName::from_static("yepiao-request"), value);
-    }
+    insert_header(headers, "yepiao-request", &id);
 
-    if service.clock().is_artificial()
-        && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()).to_string())
-    {
-        headers.insert(HeaderName::from_static("yepiao-test-clock"), value);
+    if service.clock().is_artificial() {
+        insert_header(headers, "yepiao-test-clock", &to_rfc3339(service.now()).to_string());
         // The test clock can advance by days during the minute for which a browser caches a public
         // response. `Vary: *` stops the browser from reusing it.
         if headers.get(CACHE_CONTROL).is_some_and(|value| value.as_bytes().ends_with(b"max-age=60"))
@@ -118,15 +111,18 @@ pub(crate) async fn middleware(
         }
     }
     if service.clock().is_demo() {
-        headers
-            .insert(HeaderName::from_static("yepiao-demo"), HeaderValue::from_static(DEMO_WARNING));
+        insert_header(headers, "yepiao-demo", DEMO_WARNING);
     }
-    if let Some(guide) = service.guide()
-        && let Ok(value) = HeaderValue::from_str(guide.run_id())
-    {
-        headers.insert(HeaderName::from_static("yepiao-tour"), value);
+    if let Some(guide) = service.guide() {
+        insert_header(headers, "yepiao-tour", guide.run_id());
     }
     Ok(response)
+}
+
+fn insert_header(headers: &mut HeaderMap, name: &'static str, text: &str) {
+    if let Ok(value) = HeaderValue::from_str(text) {
+        headers.insert(HeaderName::from_static(name), value);
+    }
 }
 
 fn find_url_error(request: &HttpRequest) -> Option<Code> {

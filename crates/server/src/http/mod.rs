@@ -10,7 +10,6 @@ pub mod download;
 pub mod handler_error;
 pub(crate) mod headers;
 pub mod known_routes;
-mod limits;
 pub(super) mod middleware;
 pub mod page;
 pub mod password_attempts;

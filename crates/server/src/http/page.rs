@@ -8,10 +8,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use yepiao_macros::{query_params, response};
 
-pub use crate::http::limits::MAX_LIMIT;
 use crate::http::problem::Code;
 
 const DEFAULT_LIMIT: i64 = 50;
+pub const MAX_LIMIT: i64 = 200;
 /// Maximum cursor length in bytes. The longest cursors contain a unit's sort key.
 const MAX_CURSOR_LEN: usize = 4000;
 

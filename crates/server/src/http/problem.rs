@@ -11,8 +11,9 @@ use yepiao_macros::response;
 use yepiao_store::Timestamp;
 
 use crate::Rfc3339;
-use crate::http::call::read_bearer_token;
-use crate::http::limits::{MAX_IDEMPOTENCY_KEY_LEN, MAX_LIMIT};
+use crate::http::call::{MAX_IDEMPOTENCY_KEY_LEN, read_bearer_token};
+use crate::http::headers::header_text;
+use crate::http::page::MAX_LIMIT;
 use crate::http::problem_hints::build_hint;
 use crate::http::request_id::request_id;
 use crate::state::clock::to_rfc3339;
@@ -312,9 +313,7 @@ pub struct FieldProblem {
 impl Problem {
     /// Creates an error response for a request.
     pub fn new(request: &HttpRequest, code: Code) -> Self {
-        let accept_language =
-            request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
-        let language = requested_language(accept_language);
+        let language = requested_language(Some(header_text(request, header::ACCEPT_LANGUAGE)));
 
         Self {
             code: Box::new(code),
@@ -335,8 +334,13 @@ impl Problem {
     }
 
     /// Adds an explanation that is specific to this request.
-    pub fn with_explanation(self, explanation: Option<Box<Explanation>>) -> Self {
+    pub(super) fn with_explanation(self, explanation: Option<Box<Explanation>>) -> Self {
         Self { explanation, ..self }
+    }
+
+    pub fn with_detail(self, messages: Text<String>) -> Self {
+        let explanation = Explanation { messages, latest: None, fields: Vec::new() };
+        self.with_explanation(Some(Box::new(explanation)))
     }
 
     /// Sets the current time, from which `Retry-After` is computed.
@@ -364,15 +368,6 @@ impl Problem {
             r#"Bearer realm="yepiao", error="invalid_token""#
         } else {
             r#"Bearer realm="yepiao""#
-        }
-    }
-
-    fn field_problem(&self, field: &InvalidField) -> FieldProblem {
-        let detail = self.language.select(field.messages.each_ref());
-        FieldProblem {
-            pointer: field.pointer.clone(),
-            code: field.code,
-            detail: Some(detail.clone()),
         }
     }
 
@@ -438,19 +433,25 @@ impl ResponseError for Problem {
 
     fn error_response(&self) -> HttpResponse {
         let Description { status, code, text } = self.code.describe();
+        let to_problem = |pointer, code, messages: Text<String>| FieldProblem {
+            pointer,
+            code,
+            detail: Some(self.language.select(messages)),
+        };
         let errors = match *self.code {
             Code::Refused(Refusal::Field { field, reason }) => {
-                let detail = self.language.select(reason.messages());
-                vec![FieldProblem {
-                    pointer: format!("/{field}"),
-                    code: reason.code(),
-                    detail: Some(detail),
-                }]
+                vec![to_problem(format!("/{field}"), reason.code(), reason.messages())]
             }
-            _ => self.invalid_fields.iter().map(|field| self.field_problem(field)).collect(),
+            _ => self
+                .invalid_fields
+                .iter()
+                .cloned()
+                .map(|field| to_problem(field.pointer, field.code, field.messages))
+                .collect(),
         };
 
-        let detail = match (&self.explanation, *self.code) {
+        let explanation = self.explanation.as_deref();
+        let detail = match (explanation, *self.code) {
             (Some(explanation), _) => {
                 Some(self.language.select(explanation.messages.each_ref()).clone())
             }
@@ -469,11 +470,7 @@ impl ResponseError for Problem {
             title: self.language.select(text),
             detail,
             hint: self.hint.as_deref().map(str::to_owned),
-            latest: self
-                .explanation
-                .as_ref()
-                .and_then(|explanation| explanation.latest)
-                .map(to_rfc3339),
+            latest: explanation.and_then(|explanation| explanation.latest).map(to_rfc3339),
             instance: format!("urn:uuid:{}", self.request_id),
             errors,
         };

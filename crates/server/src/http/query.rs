@@ -7,7 +7,7 @@ use serde_json::Value;
 use utoipa::openapi::OpenApi;
 use utoipa::openapi::path::ParameterIn;
 use yepiao_election::language::Text;
-use yepiao_flows::{Explanation, InvalidField};
+use yepiao_flows::InvalidField;
 
 use crate::http::problem::{Code, Problem};
 use crate::http::{body_errors, document};
@@ -46,14 +46,17 @@ impl QueryParameters {
         Self(all)
     }
 
+    fn of_route(&self, request: &HttpRequest) -> impl Iterator<Item = &QueryParameter> {
+        let route = request.match_pattern().unwrap_or_default();
+        let method = request.method();
+        self.0
+            .iter()
+            .filter(move |parameter| parameter.route == route && parameter.method == *method)
+    }
+
     /// Quotes the parameter's English description, which names its allowed values.
     fn describe_missing(&self, request: &HttpRequest, name: &str) -> Text<String> {
-        let route = request.match_pattern().unwrap_or_default();
-        let parameter = self.0.iter().find(|parameter| {
-            parameter.route == route
-                && parameter.method == *request.method()
-                && parameter.name == name
-        });
+        let parameter = self.of_route(request).find(|parameter| parameter.name == name);
 
         let chinese = format!("网址里少了参数 {name}");
         let english = format!("The query parameter {name} is missing");
@@ -64,15 +67,11 @@ impl QueryParameters {
     }
 
     fn find_type_errors(&self, request: &HttpRequest) -> Vec<InvalidField> {
-        let route = request.match_pattern().unwrap_or_default();
         let given = web::Query::<Vec<(String, String)>>::from_query(request.query_string())
             .map_or_default(web::Query::into_inner);
 
         let mut errors = Vec::new();
-        for parameter in &self.0 {
-            if parameter.route != route || parameter.method != *request.method() {
-                continue;
-            }
+        for parameter in self.of_route(request) {
             if given.iter().any(|(name, text)| *name == parameter.name && !parameter.accepts(text))
             {
                 let expected = body_errors::describe_expected(&parameter.schema);
@@ -108,9 +107,7 @@ pub fn query_problem(
         _ => String::new(),
     };
 
-    if let Some(name) =
-        message.strip_prefix("missing field `").and_then(|rest| rest.strip_suffix('`'))
-    {
+    if let Some(name) = message.strip_circumfix("missing field `", '`') {
         let messages = parameters.describe_missing(request, name);
         let missing_field = InvalidField { pointer: format!("/{name}"), code: "empty", messages };
         return Problem::new(request, Code::Unfit).with_invalid_fields(vec![missing_field]);
@@ -119,20 +116,14 @@ pub fn query_problem(
     let problem = Problem::new(request, Code::BadCursor)
         .with_invalid_fields(parameters.find_type_errors(request));
     match explain_serde_error(&message) {
-        Some(messages) => problem.with_explanation(Some(Box::new(Explanation {
-            messages,
-            latest: None,
-            fields: Vec::new(),
-        }))),
+        Some(messages) => problem.with_detail(messages),
         None => problem,
     }
 }
 
 /// Explains serde's error message in Chinese and English.
 fn explain_serde_error(message: &str) -> Option<Text<String>> {
-    if let Some(name) =
-        message.strip_prefix("duplicate field `").and_then(|rest| rest.strip_suffix('`'))
-    {
+    if let Some(name) = message.strip_circumfix("duplicate field `", '`') {
         return Some([
             format!("参数 {name} 写了两次"),
             format!("The parameter {name} appears twice."),

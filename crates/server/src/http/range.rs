@@ -39,15 +39,11 @@ impl RequestedRange {
             return Self::Whole;
         };
 
-        let first = parse_bound(first);
-        let last = parse_bound(last);
-        let bytes = match (first, last) {
+        let bytes = match (parse_bound(first), parse_bound(last)) {
             // The last `count` bytes.
-            (RangeBound::Empty, RangeBound::Number(count)) => length.saturating_sub(count)..length,
-            (RangeBound::Number(first), RangeBound::Empty) => first..length,
-            (RangeBound::Number(first), RangeBound::Number(last)) if first <= last => {
-                first..last.saturating_add(1).min(length)
-            }
+            (None, Some(count)) if first.is_empty() => length.saturating_sub(count)..length,
+            (Some(first), None) if last.is_empty() => first..length,
+            (Some(first), Some(last)) if first <= last => first..last.saturating_add(1).min(length),
             _ => return Self::Whole,
         };
 
@@ -55,20 +51,9 @@ impl RequestedRange {
     }
 }
 
-enum RangeBound {
-    Empty,
-    Number(u64),
-    Invalid,
-}
-
-fn parse_bound(text: &str) -> RangeBound {
-    match text {
-        "" => RangeBound::Empty,
-        digits if digits.bytes().all(|b| b.is_ascii_digit()) => {
-            digits.parse().map_or(RangeBound::Invalid, RangeBound::Number)
-        }
-        _ => RangeBound::Invalid,
-    }
+/// Unlike `str::parse`, this accepts no sign.
+fn parse_bound(text: &str) -> Option<u64> {
+    text.parse().ok().filter(|_| !text.starts_with('+'))
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ use yepiao_flows::ResultExt as _;
 use yepiao_flows::accounts::idempotency::Reply;
 
 use crate::Result;
+use crate::http::headers::build_etag;
 use crate::http::stream::StreamingBody;
 
 const PAGE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
@@ -81,26 +82,24 @@ pub fn file(media: &str, name: &str, bytes: &[u8]) -> HttpResponse {
 
 /// Adds an ETag from the body, and lets caches keep the reply for a minute.
 pub fn with_one_minute_cache(reply: Reply) -> Reply {
-    with_header(with_etag(reply), "Cache-Control", "public, max-age=60".into())
+    with_cache(reply, "public, max-age=60")
 }
 
 /// Adds an ETag computed from the body. Caches must revalidate each time, so that users see changes
 /// at once.
 pub fn with_no_cache(reply: Reply) -> Reply {
-    with_header(with_etag(reply), "Cache-Control", "no-cache".into())
+    with_cache(reply, "no-cache")
 }
 
 /// Adds an ETag from the body, and lets caches keep the reply forever, because the content at this
 /// URL never changes.
 pub fn with_immutable_cache(reply: Reply) -> Reply {
-    with_header(with_etag(reply), "Cache-Control", "public, max-age=31536000, immutable".into())
+    with_cache(reply, "public, max-age=31536000, immutable")
 }
 
-/// Adds an ETag computed from the body.
-fn with_etag(reply: Reply) -> Reply {
-    let mut etag = Digest::of(reply.body.as_bytes()).to_string();
-    etag.truncate(32);
-    with_header(reply, "ETag", format!("\"{etag}\""))
+fn with_cache(reply: Reply, control: &str) -> Reply {
+    let etag = build_etag(Digest::of(reply.body.as_bytes()));
+    with_header(with_header(reply, "ETag", etag), "Cache-Control", control.to_owned())
 }
 
 /// Converts a reply to an HTTP response with a streamed body.

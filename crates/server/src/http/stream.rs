@@ -2,10 +2,9 @@
 //! requests. The next chunk is generated only when the client has received the previous one, so the
 //! whole body is never in memory.
 
-use std::future::Future as _;
 use std::io;
 use std::pin::Pin;
-use std::task::{Context, Poll};
+use std::task::{Context, Poll, ready};
 
 use actix_web::body::{BodySize, MessageBody};
 use actix_web::rt::task::{JoinHandle, spawn_blocking};
@@ -46,10 +45,7 @@ impl MessageBody for StreamingBody {
         }
 
         let Some(task) = &mut self.task else { return Poll::Ready(None) };
-        let result = match Pin::new(task).poll(cx) {
-            Poll::Pending => return Poll::Pending,
-            Poll::Ready(result) => result,
-        };
+        let result = ready!(Pin::new(task).poll(cx));
         self.task = None;
 
         let chunk = match result {

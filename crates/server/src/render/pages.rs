@@ -13,14 +13,16 @@ use std::sync::{LazyLock, OnceLock};
 
 use actix_web::dev::ResourceDef;
 use actix_web::http::{Method, StatusCode, header};
-use actix_web::web;
-use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
+use actix_web::{
+    FromRequest, Handler, HttpRequest, HttpResponse, Resource, ResponseError as _, web,
+};
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::convening::polls;
 use yepiao_store::ids::{CommunityId, PollId};
 
 use crate::http::call::Call;
+use crate::http::headers::header_text;
 use crate::http::problem::{Code, Problem};
 use crate::render::page_files::{
     API_DOCS_PAGE, CAMERA_PAGES, COMMUNITY_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
@@ -83,9 +85,7 @@ impl GeneratedFile {
 
     pub fn mount(&'static self, config: &mut web::ServiceConfig) {
         let handler = move |request: HttpRequest| async move { self.serve(&request) };
-        let resource =
-            web::resource(self.path).route(web::get().to(handler)).route(web::head().to(handler));
-        config.service(resource.default_service(web::to(method_not_allowed)));
+        config.service(read_only(web::resource(self.path), handler));
     }
 }
 
@@ -124,31 +124,24 @@ async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Op
     let (title, description) = match name {
         PUBLIC_PAGE => {
             let id = PollId::new(call.path_param("poll")?);
-            let (community, title) = call
-                .query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?))
-                .await
-                .ok()??;
+            let titles =
+                call.query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?));
+            let (community, title) = titles.await.ok()??;
             (format!("{community} · {title}"), share_card::POLL_DESCRIPTION)
         }
         COMMUNITY_PAGE => {
             let id = CommunityId::new(call.path_param("community")?);
-            let community = call
-                .query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?))
-                .await
-                .ok()?;
-            (community.name, share_card::COMMUNITY_DESCRIPTION)
+            let community =
+                call.query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?));
+            (community.await.ok()?.name, share_card::COMMUNITY_DESCRIPTION)
         }
         _ => return None,
     };
 
     let service = call.service();
     let title = service.title_for_print(&title);
-    let html = share_card::with_link_preview(
-        service.pages().text(name)?,
-        &title,
-        description,
-        service.web_origin(),
-    )?;
+    let page = service.pages().text(name)?;
+    let html = share_card::with_link_preview(page, &title, description, service.web_origin())?;
     Some(serve_file(request, &StaticFile::new(name, html), PAGE_POLICY, NO_CACHE))
 }
 
@@ -187,10 +180,8 @@ fn redirect_to_trimmed_path(request: &HttpRequest) -> Option<HttpResponse> {
 /// The 404 response for browsers: the start page, which links to the other pages. `None` for API
 /// clients, which get a JSON error.
 pub fn not_found_page(request: &HttpRequest, service: &Service) -> Option<HttpResponse> {
-    let accept_header =
-        request.headers().get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or("");
     let wants_html = matches!(*request.method(), Method::GET | Method::HEAD)
-        && accept_header.contains("text/html");
+        && header_text(request, header::ACCEPT).contains("text/html");
     if !wants_html || request.path().starts_with("/api/") {
         return None;
     }
@@ -244,18 +235,25 @@ fn serve_privacy_notice(
 }
 
 async fn serve_privacy_style(request: HttpRequest) -> HttpResponse {
-    serve_file(
-        &request,
-        &StaticFile::new(privacy::STYLE_PATH, privacy::STYLE),
-        PAGE_POLICY,
-        NO_CACHE,
-    )
+    let style = StaticFile::new(privacy::STYLE_PATH, privacy::STYLE);
+    serve_file(&request, &style, PAGE_POLICY, NO_CACHE)
 }
 
 async fn method_not_allowed(request: HttpRequest) -> HttpResponse {
     Problem::new(&request, Code::MethodNotAllowed)
         .with_allow_header("GET, HEAD".into())
         .error_response()
+}
+
+/// Answers `GET` and `HEAD` with `handler`, and refuses all other methods.
+fn read_only<Args: FromRequest + 'static>(
+    resource: Resource,
+    handler: impl Handler<Args, Output = HttpResponse>,
+) -> Resource {
+    resource
+        .route(web::get().to(handler.clone()))
+        .route(web::head().to(handler))
+        .default_service(web::to(method_not_allowed))
 }
 
 /// Adds the pages to the server. They are not part of the API or the OpenAPI document.
@@ -270,19 +268,14 @@ pub fn mount(config: &mut web::ServiceConfig) {
             preview_page.unwrap_or_else(|| serve_page(&request, call.service(), name))
         };
         let paths = [path.to_owned(), format!("{}/", path.trim_end_matches('/'))];
-        let resource =
-            web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
-        config.service(resource.default_service(web::to(method_not_allowed)));
+        config.service(read_only(web::resource(paths), handler));
     }
 
     for name in OFFLINE_PAGES {
         let handler = move |request: HttpRequest, service: web::Data<Service>| async move {
             serve_offline_page(&request, &service, name)
         };
-        let resource = web::resource(format!("/{name}"))
-            .route(web::get().to(handler))
-            .route(web::head().to(handler));
-        config.service(resource.default_service(web::to(method_not_allowed)));
+        config.service(read_only(web::resource(format!("/{name}")), handler));
     }
 
     for language in [Language::Chinese, Language::English] {
@@ -290,25 +283,12 @@ pub fn mount(config: &mut web::ServiceConfig) {
             serve_privacy_notice(&request, &service, language)
         };
         let paths = [privacy_path(language).to_owned(), format!("{}/", privacy_path(language))];
-        let resource =
-            web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
-        config.service(resource.default_service(web::to(method_not_allowed)));
+        config.service(read_only(web::resource(paths), handler));
     }
 
-    let style = web::resource(privacy::STYLE_PATH)
-        .route(web::get().to(serve_privacy_style))
-        .route(web::head().to(serve_privacy_style));
-    config.service(style.default_service(web::to(method_not_allowed)));
-
-    let icon = web::resource("/favicon.ico")
-        .route(web::get().to(serve_favicon))
-        .route(web::head().to(serve_favicon));
-    config.service(icon.default_service(web::to(method_not_allowed)));
-
-    let assets = web::resource("/assets/{file}")
-        .route(web::get().to(serve_asset))
-        .route(web::head().to(serve_asset));
-    config.service(assets.default_service(web::to(method_not_allowed)));
+    config.service(read_only(web::resource(privacy::STYLE_PATH), serve_privacy_style));
+    config.service(read_only(web::resource("/favicon.ico"), serve_favicon));
+    config.service(read_only(web::resource("/assets/{file}"), serve_asset));
 }
 
 #[cfg(test)]

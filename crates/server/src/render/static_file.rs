@@ -45,27 +45,18 @@ impl StaticFile {
     }
 
     pub(super) fn etag(&self) -> String {
-        let mut digest = self.digest().to_string();
-        digest.truncate(32);
-
-        format!("\"{digest}\"")
+        headers::build_etag(self.digest())
     }
 
     pub(super) fn gzipped(&self) -> Option<&Bytes> {
-        self.gzip
-            .get_or_init(|| {
-                compress_gzip(&self.uncompressed)
-                    .filter(|gzipped| gzipped.len() < self.uncompressed.len())
-                    .map(Bytes::from)
-            })
-            .as_ref()
+        self.gzip.get_or_init(|| compress_gzip(&self.uncompressed)).as_ref()
     }
 }
 
-fn compress_gzip(content: &[u8]) -> Option<Vec<u8>> {
+fn compress_gzip(content: &[u8]) -> Option<Bytes> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(content).ok()?;
-    encoder.finish().ok()
+    encoder.finish().ok().filter(|gzipped| gzipped.len() < content.len()).map(Bytes::from)
 }
 
 fn media_type(name: &str) -> &'static str {
@@ -85,12 +76,7 @@ fn media_type(name: &str) -> &'static str {
 
 /// Whether the client accepts a content coding.
 fn accepts_encoding(request: &HttpRequest, encoding: &str) -> bool {
-    let accepted_encodings = request
-        .headers()
-        .get(header::ACCEPT_ENCODING)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
-    accepted_encodings.split(',').any(|entry| {
+    headers::header_text(request, header::ACCEPT_ENCODING).split(',').any(|entry| {
         let (coding, parameters) = entry.split_once(';').unwrap_or((entry, ""));
         let is_refused = parameters
             .trim()

@@ -1,5 +1,7 @@
 //! Checks the URLs that an operator configures, and encodes text for URLs.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
 /// Whether requests may be sent to this URL. It must use https (or http for localhost and tests)
 /// and have no user name, password or fragment.
 pub(crate) fn is_allowed(url: &str, is_test: bool) -> bool {
@@ -37,12 +39,9 @@ pub(crate) fn is_origin(url: &str, is_test: bool) -> bool {
 
 /// Percent-encodes all but the unreserved characters of RFC 3986.
 pub(crate) fn percent_encode(text: &str) -> String {
-    let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte);
-    text.bytes()
-        .map(|byte| {
-            if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }
-        })
-        .collect()
+    const ESCAPED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+    utf8_percent_encode(text, ESCAPED).to_string()
 }
 
 /// Percent-encodes what RFC 3986 does not allow in a path or query, such as Chinese. Delimiters and

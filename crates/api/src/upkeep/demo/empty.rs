@@ -17,7 +17,6 @@ use std::time::{Duration, Instant};
 use actix_web::HttpResponse;
 use actix_web::http::{Method, header};
 use actix_web::rt::time::sleep;
-use yepiao_flows::Explanation;
 use yepiao_flows::owners::codes::CODE_TTL;
 use yepiao_server::http::problem::Problem;
 use yepiao_server::state::shortcut::{Shortcut, SkipError, SkipRequest};
@@ -86,9 +85,8 @@ async fn skip(call: Call, body: Body<SkipRequest>, shortcut: Arc<dyn Shortcut>) 
         Ok(report) => Ok(HttpResponse::Ok().json(report)),
         Err(SkipError(reason)) => {
             let messages = [reason.clone(), reason];
-            let explanation = Explanation { messages, latest: None, fields: Vec::new() };
             let problem = call.problem(Code::DemoSkipFailed.into());
-            Err(problem.with_explanation(Some(Box::new(explanation))))
+            Err(problem.with_detail(messages))
         }
     }
 }

@@ -13,7 +13,6 @@ use std::sync::Arc;
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
 use yepiao_assembly::roll_import::MAX_FILE;
-use yepiao_flows::Explanation;
 use yepiao_server::http::problem::{Problem, requested_language};
 use yepiao_server::http::reply;
 use yepiao_server::state::guide::{Guide, Order};
@@ -46,9 +45,8 @@ async fn upload_roll(call: Call, payload: web::Payload) -> Answer {
     match call.run_computation(move || guide.upload(&source, &file)).await? {
         Ok(()) => Ok(reply::send(reply::no_content())),
         Err(messages) => {
-            let explanation = Explanation { messages, latest: None, fields: Vec::new() };
             let problem = call.problem(Code::TourRollUnusable.into());
-            Err(problem.with_explanation(Some(Box::new(explanation))))
+            Err(problem.with_detail(messages))
         }
     }
 }

@@ -51,23 +51,9 @@ pub(super) struct Target {
     office: Option<OfficeId>,
 }
 
-impl Target {
-    fn community(&self) -> Result<&CommunityId> {
-        require(self.community.as_ref())
-    }
-
-    fn poll(&self) -> Result<&PollId> {
-        require(self.poll.as_ref())
-    }
-
-    fn office(&self) -> Result<&OfficeId> {
-        require(self.office.as_ref())
-    }
-}
-
-fn require<T>(parameter: Option<T>) -> Result<T> {
-    Ok(parameter
-        .ok_or(InternalError::Bug("a route's path lacks the parameter that its access needs"))?)
+fn require<T>(parameter: &Option<T>) -> Result<&T> {
+    let bug = InternalError::Bug("a route's path lacks the parameter that its access needs");
+    Ok(parameter.as_ref().ok_or(bug)?)
 }
 
 impl Access<Caller> {
@@ -88,7 +74,7 @@ impl Access<CommunityAccess> {
     /// Admits everyone with this permission in the community.
     pub fn community(permission: Permission) -> Self {
         Self::with(permission, |ctx, caller, target, permission| {
-            access::authorize(ctx, caller, target.community()?, permission)
+            access::authorize(ctx, caller, require(&target.community)?, permission)
         })
     }
 
@@ -96,20 +82,23 @@ impl Access<CommunityAccess> {
     /// if tellers or canvassers may call them.
     pub fn poll(permission: Permission) -> Self {
         Self::with(permission, |ctx, caller, target, permission| {
-            access::authorize_poll(ctx, caller, target.community()?, target.poll()?, permission)
+            let community = require(&target.community)?;
+            access::authorize_poll(ctx, caller, community, require(&target.poll)?, permission)
         })
     }
 
     /// Admits the poll's tellers, or during a recount the people who rule on it.
     pub fn counters() -> Self {
         Self::with(Permission::HandlePapers, |ctx, caller, target, _| {
-            recount::authorize_counting(ctx, caller, target.community()?, target.poll()?)
+            let community = require(&target.community)?;
+            recount::authorize_counting(ctx, caller, community, require(&target.poll)?)
         })
     }
 
     pub fn operator_in_community() -> Self {
         Self::new(Callers::Only(&[OPERATOR]), |ctx, caller, target, _| {
-            let access = access::authorize(ctx, caller, target.community()?, Permission::See)?;
+            let community = require(&target.community)?;
+            let access = access::authorize(ctx, caller, community, Permission::See)?;
             access::require_operator(caller)?;
             Ok(access)
         })
@@ -125,7 +114,7 @@ impl Access<IssueAccess> {
     pub fn issues() -> Self {
         let callers = Callers::WithOr(Permission::HandleIssues, PROPERTY_COMPANY);
         Self::new(callers, |ctx, caller, target, _| {
-            access::authorize_issues(ctx, caller, target.community()?)
+            access::authorize_issues(ctx, caller, require(&target.community)?)
         })
     }
 }
@@ -134,14 +123,14 @@ impl Access<OfficeAccess> {
     /// Admits the staff of the office or its district, and operators.
     pub fn office() -> Self {
         Self::new(Callers::Only(&[OFFICE_STAFF, OPERATOR]), |ctx, caller, target, _| {
-            access::authorize_office(ctx, caller, target.office()?)
+            access::authorize_office(ctx, caller, require(&target.office)?)
         })
     }
 
     /// Leaves out operators, who may not see polls.
     pub fn office_staff() -> Self {
         Self::new(Callers::Only(&[OFFICE_STAFF]), |ctx, caller, target, _| {
-            let access = access::authorize_office(ctx, caller, target.office()?)?;
+            let access = access::authorize_office(ctx, caller, require(&target.office)?)?;
             access.require_staff()?;
             Ok(access)
         })
@@ -150,7 +139,7 @@ impl Access<OfficeAccess> {
     pub fn operator_in_office() -> Self {
         Self::new(Callers::Only(&[OPERATOR]), |ctx, caller, target, _| {
             access::require_operator(caller)?;
-            access::authorize_office(ctx, caller, target.office()?)
+            access::authorize_office(ctx, caller, require(&target.office)?)
         })
     }
 }

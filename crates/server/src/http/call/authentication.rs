@@ -15,7 +15,7 @@ use crate::http::session::read_origin;
 impl Call {
     /// Returns the credential for one transaction, which must check that it is still valid.
     pub(super) async fn read_credential(&self, is_write: bool) -> Result<Credential, Problem> {
-        let credential = match self.bearer_token.as_deref() {
+        let credential = match self.bearer_token() {
             None => Err(Code::NotSignedIn),
             Some(secret) if program_tokens::has_prefix(secret) => {
                 let token = self.find_api_token(secret).await?;

@@ -47,7 +47,7 @@ impl Call {
         }
 
         let queue = self.service.reservation_queue();
-        let is_token = self.bearer_token.as_deref().is_some_and(program_tokens::has_prefix);
+        let is_token = self.bearer_token().is_some_and(program_tokens::has_prefix);
         let entrance = is_token.then_some(&queue.token_entrance);
         let acquire = async {
             let mut permits = Vec::new();

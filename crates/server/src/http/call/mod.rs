@@ -39,7 +39,6 @@ use crate::Result;
 use crate::background::ballot_queue::BallotQueue;
 pub use crate::http::headers::Conditions;
 use crate::http::headers::{cookies, is_cached, original_etag};
-use crate::http::limits::MAX_IDEMPOTENCY_KEY_LEN;
 use crate::http::middleware;
 use crate::http::problem::{Code, Problem};
 use crate::state::cast_token::CastClaims;
@@ -47,6 +46,8 @@ use crate::state::guide::Source;
 use crate::state::limits::{Submission, client_network};
 use crate::state::service::Service;
 use crate::state::workers::{AnyJob, AnyValue, box_job, run_blocking};
+
+pub(super) const MAX_IDEMPOTENCY_KEY_LEN: usize = 100;
 
 /// The `body` argument of [`StaffCall::write`] for requests without a body.
 pub const NO_BODY: Bytes = Bytes::new();
@@ -62,8 +63,6 @@ pub type PendingAnswer = Pin<Box<dyn Future<Output = Answer>>>;
 pub struct Call {
     service: web::Data<Service>,
     request: HttpRequest,
-    bearer_token: Option<String>,
-    idempotency_key: Result<Option<String>, Code>,
     reservation: Rc<OnceCell<memory::Reservation>>,
 }
 
@@ -76,14 +75,8 @@ impl FromRequest for Call {
             return ready(Err(Problem::new(request, Code::Internal).into()));
         };
 
-        let headers = request.headers();
-        ready(Ok(Self {
-            service: service.clone(),
-            request: request.clone(),
-            bearer_token: read_bearer_token(headers).map(str::to_owned),
-            idempotency_key: parse_idempotency_key(headers),
-            reservation: Rc::default(),
-        }))
+        let service = service.clone();
+        ready(Ok(Self { service, request: request.clone(), reservation: Rc::default() }))
     }
 }
 
@@ -126,6 +119,10 @@ impl Call {
         &self.service
     }
 
+    fn bearer_token(&self) -> Option<&str> {
+        read_bearer_token(self.request.headers())
+    }
+
     /// The threads that check and log ballots.
     pub fn ballot_queue(&self) -> Result<&BallotQueue> {
         let queue = self.request.app_data::<web::Data<BallotQueue>>();
@@ -143,11 +140,7 @@ impl Call {
 
     /// The claims of the request's voting token, if it is valid for this poll.
     pub fn voter_claims(&self, poll: &PollId) -> Option<CastClaims> {
-        self.service.tokens().verify_cast_token(
-            poll,
-            self.bearer_token.as_deref()?,
-            self.service.now(),
-        )
+        self.service.tokens().verify_cast_token(poll, self.bearer_token()?, self.service.now())
     }
 
     /// Returns a handle to the service that can be moved into a transaction closure.

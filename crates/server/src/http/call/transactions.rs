@@ -10,7 +10,7 @@ use yepiao_flows::{Context, Error};
 use yepiao_store::StoreError;
 
 use crate::Result;
-use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal};
+use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal, parse_idempotency_key};
 use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::http::reply;
@@ -44,7 +44,7 @@ struct RequestIdentity {
 impl RequestIdentity {
     fn new(call: &Call, body: Bytes) -> Self {
         Self {
-            key: call.idempotency_key.clone(),
+            key: parse_idempotency_key(call.request.headers()),
             method: call.request.method().to_string(),
             path: call.request.path().to_owned(),
             body,
@@ -99,11 +99,11 @@ impl Call {
     /// Returns the reply that a signed-in write stored for the same request, for handlers
     /// that act outside the database.
     pub async fn find_stored_reply(&self, body: Bytes) -> Result<Option<Reply>, Problem> {
-        if self.idempotency_key.clone().map_err(|code| self.problem(code.into()))?.is_none() {
+        let identity = RequestIdentity::new(self, body);
+        if identity.key.clone().map_err(|code| self.problem(code.into()))?.is_none() {
             return Ok(None);
         }
 
-        let identity = RequestIdentity::new(self, body);
         let find: CallerFlow<Option<Reply>> = Box::new(move |ctx, caller| {
             let request = identity.to_request(Some(caller))?;
             request.map_or(Ok(None), |request| find_replay(ctx, &request))

@@ -77,11 +77,7 @@ impl Call {
                         format!("Files can be at most {max_mib} MiB; {en}"),
                     ]
                 };
-                let explanation =
-                    yepiao_flows::Explanation { messages, latest: None, fields: Vec::new() };
-                Err(self
-                    .problem(Code::TooLarge.into())
-                    .with_explanation(Some(Box::new(explanation))))
+                Err(self.problem(Code::TooLarge.into()).with_detail(messages))
             }
             Err(code) => Err(self.problem(code.into())),
         }
