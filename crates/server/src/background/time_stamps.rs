@@ -22,7 +22,7 @@ const BACKOFF: TimeDelta = TimeDelta::minutes(1);
 /// Fetches timestamps until the service stops. Returns immediately if no authority is configured.
 pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
     let mut failed_at: Option<Timestamp> = None;
-    while service.stamp_authority().is_some() {
+    while service.stamp_authority.is_some() {
         actix_web::rt::time::sleep(TICK).await;
         let now = service.now();
         if failed_at.is_some_and(|at| (TimeDelta::ZERO..BACKOFF).contains(&(now - at))) {
@@ -51,7 +51,7 @@ pub(super) fn fetch_one(service: &Service) -> bool {
 }
 
 fn run_round(service: &Service) -> Round {
-    let Some(authority) = service.stamp_authority() else { return Round::Idle };
+    let Some(authority) = &service.stamp_authority else { return Round::Idle };
 
     fetch_next(service, authority).unwrap_or_else(|error| {
         failures::report(service, Subject::Service, "time stamps cannot be read or stored", &error);

@@ -90,8 +90,8 @@ async fn receive_body(
         && max_bytes > DEFAULT_MAX_BYTES
         && needs_permit(&request, service)
     {
-        let address = middleware::client_address(&request, service.proxy_count());
-        match service.uploads().json_body_slots.acquire(address, announced_length(&request)).await {
+        let address = middleware::client_address(&request, service.proxy_count);
+        match service.uploads.json_body_slots.acquire(address, announced_length(&request)).await {
             Ok(slot) => permit = Some(slot),
             Err(code) => return Ok(Err(code)),
         }

@@ -53,7 +53,7 @@ pub(crate) async fn middleware(
     request.extensions_mut().insert(RequestId(id.clone()));
     let method = request.method().as_str().to_owned();
 
-    if service.proxy_count() == 0 && request.headers().contains_key("x-forwarded-for") {
+    if service.proxy_count == 0 && request.headers().contains_key("x-forwarded-for") {
         PROXY_WARNING.call_once(|| {
             tracing::warn!(
                 "requests come through a proxy, and --proxies is 0: all owners share one rate limit. Say --proxies 1"
@@ -61,7 +61,7 @@ pub(crate) async fn middleware(
         });
     }
 
-    let allowed = client_address(request.request(), service.proxy_count())
+    let allowed = client_address(request.request(), service.proxy_count)
         .is_none_or(|address| service.limits().allow_address(address));
     let error_code = if allowed { find_url_error(request.request()) } else { Some(Code::TooMany) };
     let is_admitted = service
@@ -74,7 +74,7 @@ pub(crate) async fn middleware(
     } else if !is_admitted {
         let refusal = refuse_other_device(request.request());
         request.into_response(refusal).map_into_right_body()
-    } else if let Some(preflight) = service.allowed_origins().answer_preflight(request.request()) {
+    } else if let Some(preflight) = service.allowed_origins.answer_preflight(request.request()) {
         request.into_response(preflight).map_into_right_body()
     } else {
         next.call(request).await?.map_into_left_body()
@@ -97,7 +97,7 @@ pub(crate) async fn middleware(
 
     let request = response.request().clone();
     let headers = response.headers_mut();
-    service.allowed_origins().add_headers(&request, headers);
+    service.allowed_origins.add_headers(&request, headers);
     add_security_headers(headers, service.is_https());
     insert_header(headers, "yepiao-request", &id);
 

@@ -29,8 +29,6 @@
 //! Like a code, a reference can be passed on to another person. So the bridge's page must first say
 //! whose vote it is: 「您正在为自己的投票确认身份。链接是别人发来的，请关闭。」
 
-use std::fmt;
-
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_store::Timestamp;
 use zeroize::Zeroizing;
@@ -43,14 +41,6 @@ use crate::state::urls;
 /// The placeholder for the reference in the configured URL.
 const REFERENCE_PLACEHOLDER: &str = "{reference}";
 
-/// A service that identifies voters.
-trait Provider: Send + Sync {
-    /// The URL of the page on which a voter proves their identity.
-    fn url(&self, reference: &str) -> String;
-    /// Whether a report has a valid signature from the provider, with a timestamp close to `now`.
-    fn verify_report(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool;
-}
-
 /// An adapter that the operator runs between this service and a real-name provider.
 struct Bridge {
     /// The bridge's URL, with exactly one `{reference}` placeholder.
@@ -58,24 +48,8 @@ struct Bridge {
     signature_keys: SignatureKeys,
 }
 
-impl Provider for Bridge {
-    fn url(&self, reference: &str) -> String {
-        self.url.replace(REFERENCE_PLACEHOLDER, reference)
-    }
-
-    fn verify_report(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool {
-        report.is_valid(SignatureSubject::Identity, &self.signature_keys, now)
-    }
-}
-
 /// The configured real-name service, if there is one.
-pub struct IdentityService(Option<Box<dyn Provider>>);
-
-impl fmt::Debug for IdentityService {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Identity({})", self.is_configured())
-    }
-}
+pub struct IdentityService(Option<Bridge>);
 
 impl IdentityService {
     /// Validates the keys and the configured URL, which must contain `{reference}`.
@@ -94,10 +68,8 @@ impl IdentityService {
                 "identity: there are no keys; add such a section as `yepiao secrets` writes".into(),
             )
         })?;
-        Ok(Self(Some(Box::new(Bridge {
-            url: address.to_owned(),
-            signature_keys: SignatureKeys::new(key_ring),
-        }))))
+        let signature_keys = SignatureKeys::new(key_ring);
+        Ok(Self(Some(Bridge { url: address.to_owned(), signature_keys })))
     }
 
     pub const fn is_configured(&self) -> bool {
@@ -107,12 +79,14 @@ impl IdentityService {
     /// Returns the URL at which a voter proves their identity, for this reference. The reference is
     /// not secret: whoever uses it can only prove their own identity.
     pub fn url(&self, reference: &str) -> Option<Zeroizing<String>> {
-        self.0.as_ref().map(|provider| Zeroizing::new(provider.url(reference)))
+        Some(Zeroizing::new(self.0.as_ref()?.url.replace(REFERENCE_PLACEHOLDER, reference)))
     }
 
-    /// Whether a report has a valid signature of the real-name service.
+    /// Whether a report has a valid and recent signature of the real-name service.
     pub fn verify_report(&self, report: &SignedRequest<'_>, now: Timestamp) -> bool {
-        self.0.as_ref().is_some_and(|provider| provider.verify_report(report, now))
+        self.0.as_ref().is_some_and(|bridge| {
+            report.is_valid(SignatureSubject::Identity, &bridge.signature_keys, now)
+        })
     }
 }
 

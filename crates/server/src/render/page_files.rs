@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 use std::collections::HashMap;
-use std::fmt;
 use std::io::Read as _;
 use std::sync::OnceLock;
 
@@ -124,12 +123,6 @@ fn add_footer(page: &[u8], footer: &str) -> Option<Bytes> {
 pub struct PageFiles {
     source: BuiltPages,
     pub(super) files: HashMap<String, StaticFile>,
-}
-
-impl fmt::Debug for PageFiles {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Pages({} files)", self.files.len())
-    }
 }
 
 impl PageFiles {

@@ -230,7 +230,7 @@ fn serve_privacy_notice(
         has_real_name_service: service.identity_service().is_configured(),
     };
     let page =
-        StaticFile::new("privacy.html", privacy::render(service.site(), recipients, language));
+        StaticFile::new("privacy.html", privacy::render(&service.site, recipients, language));
     serve_file(request, &page, PAGE_POLICY, NO_CACHE)
 }
 

@@ -4,7 +4,6 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use jsonwebtoken::{Algorithm, Header, Validation};
 use serde::{Deserialize, Serialize};
 use yepiao_election::rules::Identification;
 use yepiao_flows::voting::balloting::casting::session::IdentifiedVoter;
@@ -12,12 +11,12 @@ use yepiao_macros::response;
 use yepiao_store::ids::{CastSessionId, PollId, SlipId};
 use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::state::token::TokenService;
+use crate::state::token::{TokenService, is_current};
 
 /// Lifetime of a token in seconds. The voter gets a new token by proving possession of the
 /// credential again.
 const LIFETIME_SECS: i64 = 10 * 60;
-const AUDIENCE: &str = "cast";
+pub(super) const AUDIENCE: &str = "cast";
 
 /// The claims of a token.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -36,16 +35,6 @@ pub struct CastClaims {
     iat: i64,
     /// Expiry in seconds since 1970.
     exp: i64,
-}
-
-/// The rules for validating voting tokens.
-pub(crate) fn validation() -> Validation {
-    let mut validation = Validation::new(Algorithm::EdDSA);
-    validation.set_audience(&[AUDIENCE]);
-    validation.set_required_spec_claims(&["aud", "exp", "sub"]);
-    // `verify_cast_token` checks the expiry against the service's own clock.
-    validation.validate_exp = false;
-    validation
 }
 
 /// A public key for verifying signatures (RFC 7517, RFC 8037).
@@ -109,10 +98,7 @@ impl TokenService {
             exp,
         };
 
-        let header =
-            Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
-        let token = jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()?;
-        Some((token, Timestamp::EPOCH + TimeDelta::seconds(exp)))
+        Some((self.sign(&claims)?, Timestamp::EPOCH + TimeDelta::seconds(exp)))
     }
 
     /// The token's claims, if it is valid for voting in this poll and has not expired.
@@ -122,22 +108,8 @@ impl TokenService {
         token: &str,
         now: Timestamp,
     ) -> Option<CastClaims> {
-        if token.len() > 2048 {
-            return None;
-        }
-
-        let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
-        let claims = jsonwebtoken::decode::<CastClaims>(
-            token,
-            self.verifying_keys.get(&kid)?,
-            &self.voting_validation,
-        )
-        .ok()?
-        .claims;
-
-        let is_in_valid_period = claims.exp > now.as_seconds()
-            && claims.iat <= (now + TimeDelta::minutes(1)).as_seconds();
-        (is_in_valid_period && claims.poll == *poll).then_some(claims)
+        let claims: CastClaims = self.decode(token, &self.voting_validation)?;
+        (is_current(claims.iat, claims.exp, now) && claims.poll == *poll).then_some(claims)
     }
 
     /// The public keys for checking tokens.

@@ -1,7 +1,6 @@
 //! Rate limits: requests per IP address, password and link attempts per IP address, and requests
 //! per account. Also daily limits on uploads and submissions per IP address.
 
-use std::fmt;
 use std::hash::Hash;
 use std::net::{IpAddr, Ipv6Addr};
 use std::num::NonZeroU32;
@@ -143,12 +142,6 @@ pub struct Limits {
     voting_writes: KeyedLimiter<String>,
 }
 
-impl fmt::Debug for Limits {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Limits")
-    }
-}
-
 impl Limits {
     pub fn new(rates: Rates, uptime: &Uptime) -> Self {
         Self {
@@ -214,15 +207,12 @@ impl Limits {
 
 /// An IPv6 address is reduced to its /64 network, because one household has 2^64 addresses.
 pub fn client_network(address: IpAddr) -> IpAddr {
-    match address {
-        IpAddr::V4(_) => address,
-        IpAddr::V6(address) => address.to_ipv4_mapped().map_or_else(
-            || {
-                let [a, b, c, d, ..] = address.segments();
-                Ipv6Addr::new(a, b, c, d, 0, 0, 0, 0).into()
-            },
-            IpAddr::from,
-        ),
+    match address.to_canonical() {
+        IpAddr::V6(address) => {
+            let [a, b, c, d, ..] = address.segments();
+            Ipv6Addr::new(a, b, c, d, 0, 0, 0, 0).into()
+        }
+        address => address,
     }
 }
 

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use prometheus::core::Collector;
 use prometheus::{
-    Encoder as _, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec,
-    Opts, Registry, TextEncoder,
+    HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry,
+    TextEncoder,
 };
 use yepiao_store::{Pool, TimeDelta};
 
@@ -42,165 +43,131 @@ pub struct Metrics {
     restore_waiting: IntGauge,
 }
 
+fn register<M: Collector + Clone + 'static>(
+    registry: &Registry,
+    metric: M,
+) -> prometheus::Result<M> {
+    registry.register(Box::new(metric.clone()))?;
+    Ok(metric)
+}
+
 impl Metrics {
     /// Creates the metrics. Fails only if two have the same name.
     pub fn new() -> Result<Self, prometheus::Error> {
         let registry = Registry::new();
+        let counter = |name: &str, help: &str| register(&registry, IntCounter::new(name, help)?);
+        let gauge = |name: &str, help: &str| register(&registry, IntGauge::new(name, help)?);
+        let counters = |name: &str, help: &str, labels: &[&str]| {
+            register(&registry, IntCounterVec::new(Opts::new(name, help), labels)?)
+        };
+        let gauges = |name: &str, help: &str, labels: &[&str]| {
+            register(&registry, IntGaugeVec::new(Opts::new(name, help), labels)?)
+        };
 
-        let requests_total = IntCounterVec::new(
-            Opts::new("yepiao_requests_total", "Total number of HTTP requests handled."),
-            &["method", "route", "status"],
-        )?;
         let buckets = vec![0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
-        let request_duration = HistogramVec::new(
-            HistogramOpts::new("yepiao_request_seconds", "Response time in seconds.")
-                .buckets(buckets),
-            &["method", "route"],
-        )?;
-        let refusals_total = IntCounterVec::new(
-            Opts::new("yepiao_refusals_total", "Total number of error responses, by code."),
-            &["code"],
-        )?;
-
-        let connections =
-            IntGauge::new("yepiao_database_connections", "Number of open database connections.")?;
-        let idle_connections = IntGauge::new(
-            "yepiao_database_connections_idle",
-            "Number of idle database connections.",
-        )?;
-        let waiting_transactions = IntGaugeVec::new(
-            Opts::new(
-                "yepiao_transactions_waiting",
-                "Number of transactions waiting for a connection or for SQLite's writer.",
-            ),
-            &["lane"],
-        )?;
-
-        let messages_total = IntCounterVec::new(
-            Opts::new("yepiao_messages_total", "Total number of SMS send attempts."),
-            &["template", "outcome"],
-        )?;
-        let waiting_messages =
-            IntGauge::new("yepiao_messages_waiting", "Number of SMS messages waiting to be sent.")?;
-        let overdue_seconds = IntGauge::new(
-            "yepiao_messages_overdue_seconds",
-            "Seconds since the most overdue SMS message became due.",
-        )?;
-
-        let statements_total = IntCounter::new(
-            "yepiao_database_statements_total",
-            "Total number of SQL statements sent to the database.",
-        )?;
-        let retries_total = IntCounter::new(
-            "yepiao_database_retries_total",
-            "Total number of transaction retries after a conflict or deadlock.",
-        )?;
-
-        let cache_bytes =
-            IntGaugeVec::new(Opts::new("yepiao_cache_bytes", "Cache usage in bytes."), &["place"])?;
-        let cache_loads_total = IntCounterVec::new(
-            Opts::new("yepiao_cache_loads_total", "Total number of cache misses."),
-            &["kind"],
-        )?;
-
-        let checked_ballots_total = IntCounter::new(
-            "yepiao_ballots_checked_total",
-            "Total number of ballots with valid proofs.",
-        )?;
-        let ballot_commits_total = IntCounter::new(
-            "yepiao_ballot_commits_total",
-            "Total number of transactions that stored ballots.",
-        )?;
-
-        let scheduler_rounds_total = IntCounter::new(
-            "yepiao_scheduler_rounds_total",
-            "Total number of completed scheduler runs.",
-        )?;
-        let counting_rounds_total = IntCounter::new(
-            "yepiao_counting_rounds_total",
-            "Total number of completed checks for pending counting steps.",
-        )?;
-        let sms_rounds_total = IntCounter::new(
-            "yepiao_sms_rounds_total",
-            "Total number of completed checks of the SMS queue.",
-        )?;
-
-        let build_info = IntGaugeVec::new(
-            Opts::new("yepiao_build_info", "Always 1, labelled with the running version."),
-            &["version"],
-        )?;
-        let backup_age_seconds = IntGaugeVec::new(
-            Opts::new("yepiao_backup_age_seconds", "Seconds since the last successful backup."),
-            &[],
-        )?;
-        let disk_free_bytes = IntGaugeVec::new(
-            Opts::new("yepiao_disk_free_bytes", "Free disk space in bytes."),
-            &["disk"],
-        )?;
-        let sms_holds = IntGauge::new(
-            "yepiao_sms_holds",
-            "Number of SMS holds caused by the provider rejecting the account or a template.",
-        )?;
-        let sms_failing = IntGauge::new(
-            "yepiao_sms_failing",
-            "1 if most of the recent SMS messages failed, otherwise 0.",
-        )?;
-        let restore_waiting = IntGauge::new(
-            "yepiao_restore_waiting",
-            "1 if `yepiao admin resume` must be run after a restore, otherwise 0.",
-        )?;
-
-        for gauges in [&build_info, &backup_age_seconds, &disk_free_bytes] {
-            registry.register(Box::new(gauges.clone()))?;
-        }
-        for gauge in [&sms_holds, &sms_failing, &restore_waiting] {
-            registry.register(Box::new(gauge.clone()))?;
-        }
-        registry.register(Box::new(statements_total.clone()))?;
-        registry.register(Box::new(retries_total.clone()))?;
-        registry.register(Box::new(cache_bytes.clone()))?;
-        registry.register(Box::new(cache_loads_total.clone()))?;
-        registry.register(Box::new(checked_ballots_total.clone()))?;
-        registry.register(Box::new(ballot_commits_total.clone()))?;
-        registry.register(Box::new(scheduler_rounds_total.clone()))?;
-        registry.register(Box::new(counting_rounds_total.clone()))?;
-        registry.register(Box::new(sms_rounds_total.clone()))?;
-        registry.register(Box::new(messages_total.clone()))?;
-        registry.register(Box::new(waiting_messages.clone()))?;
-        registry.register(Box::new(overdue_seconds.clone()))?;
-        registry.register(Box::new(requests_total.clone()))?;
-        registry.register(Box::new(request_duration.clone()))?;
-        registry.register(Box::new(refusals_total.clone()))?;
-        registry.register(Box::new(connections.clone()))?;
-        registry.register(Box::new(idle_connections.clone()))?;
-        registry.register(Box::new(waiting_transactions.clone()))?;
+        let options = HistogramOpts::new("yepiao_request_seconds", "Response time in seconds.");
+        let request_duration = HistogramVec::new(options.buckets(buckets), &["method", "route"])?;
 
         Ok(Self {
+            requests_total: counters(
+                "yepiao_requests_total",
+                "Total number of HTTP requests handled.",
+                &["method", "route", "status"],
+            )?,
+            request_duration: register(&registry, request_duration)?,
+            refusals_total: counters(
+                "yepiao_refusals_total",
+                "Total number of error responses, by code.",
+                &["code"],
+            )?,
+            connections: gauge(
+                "yepiao_database_connections",
+                "Number of open database connections.",
+            )?,
+            idle_connections: gauge(
+                "yepiao_database_connections_idle",
+                "Number of idle database connections.",
+            )?,
+            waiting_transactions: gauges(
+                "yepiao_transactions_waiting",
+                "Number of transactions waiting for a connection or for SQLite's writer.",
+                &["lane"],
+            )?,
+            messages_total: counters(
+                "yepiao_messages_total",
+                "Total number of SMS send attempts.",
+                &["template", "outcome"],
+            )?,
+            waiting_messages: gauge(
+                "yepiao_messages_waiting",
+                "Number of SMS messages waiting to be sent.",
+            )?,
+            overdue_seconds: gauge(
+                "yepiao_messages_overdue_seconds",
+                "Seconds since the most overdue SMS message became due.",
+            )?,
+            statements_total: counter(
+                "yepiao_database_statements_total",
+                "Total number of SQL statements sent to the database.",
+            )?,
+            retries_total: counter(
+                "yepiao_database_retries_total",
+                "Total number of transaction retries after a conflict or deadlock.",
+            )?,
+            cache_bytes: gauges("yepiao_cache_bytes", "Cache usage in bytes.", &["place"])?,
+            cache_loads_total: counters(
+                "yepiao_cache_loads_total",
+                "Total number of cache misses.",
+                &["kind"],
+            )?,
+            checked_ballots_total: counter(
+                "yepiao_ballots_checked_total",
+                "Total number of ballots with valid proofs.",
+            )?,
+            ballot_commits_total: counter(
+                "yepiao_ballot_commits_total",
+                "Total number of transactions that stored ballots.",
+            )?,
+            scheduler_rounds_total: counter(
+                "yepiao_scheduler_rounds_total",
+                "Total number of completed scheduler runs.",
+            )?,
+            counting_rounds_total: counter(
+                "yepiao_counting_rounds_total",
+                "Total number of completed checks for pending counting steps.",
+            )?,
+            sms_rounds_total: counter(
+                "yepiao_sms_rounds_total",
+                "Total number of completed checks of the SMS queue.",
+            )?,
+            build_info: gauges(
+                "yepiao_build_info",
+                "Always 1, labelled with the running version.",
+                &["version"],
+            )?,
+            backup_age_seconds: gauges(
+                "yepiao_backup_age_seconds",
+                "Seconds since the last successful backup.",
+                &[],
+            )?,
+            disk_free_bytes: gauges(
+                "yepiao_disk_free_bytes",
+                "Free disk space in bytes.",
+                &["disk"],
+            )?,
+            sms_holds: gauge(
+                "yepiao_sms_holds",
+                "Number of SMS holds caused by the provider rejecting the account or a template.",
+            )?,
+            sms_failing: gauge(
+                "yepiao_sms_failing",
+                "1 if most of the recent SMS messages failed, otherwise 0.",
+            )?,
+            restore_waiting: gauge(
+                "yepiao_restore_waiting",
+                "1 if `yepiao admin resume` must be run after a restore, otherwise 0.",
+            )?,
             registry,
-            requests_total,
-            request_duration,
-            refusals_total,
-            connections,
-            idle_connections,
-            waiting_transactions,
-            messages_total,
-            waiting_messages,
-            overdue_seconds,
-            statements_total,
-            retries_total,
-            cache_bytes,
-            cache_loads_total,
-            checked_ballots_total,
-            ballot_commits_total,
-            scheduler_rounds_total,
-            counting_rounds_total,
-            sms_rounds_total,
-            build_info,
-            backup_age_seconds,
-            disk_free_bytes,
-            sms_holds,
-            sms_failing,
-            restore_waiting,
         })
     }
 
@@ -296,11 +263,6 @@ impl Metrics {
             self.waiting_transactions.with_label_values(&[label]).set(count);
         }
 
-        let mut text = Vec::new();
-        let result = TextEncoder::new().encode(&self.registry.gather(), &mut text);
-        if result.is_err() {
-            return String::new();
-        }
-        String::from_utf8(text).unwrap_or_default()
+        TextEncoder::new().encode_to_string(&self.registry.gather()).unwrap_or_default()
     }
 }

@@ -5,12 +5,12 @@
 //! request. The audience claim distinguishes staff tokens from voting tokens.
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 use jsonwebtoken::crypto::{CryptoProvider, JwtSigner, JwtVerifier, KeyUtils};
 use jsonwebtoken::errors::{Error, ErrorKind};
 use jsonwebtoken::signature::{Error as SignatureError, Signer, Verifier};
 use jsonwebtoken::{Algorithm, AlgorithmFamily, DecodingKey, EncodingKey, Header, Validation};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_flows::base::secrets::Secrets;
@@ -98,17 +98,25 @@ fn create_verifier(
 
 /// Issues and checks tokens.
 pub struct TokenService {
-    pub(crate) current_kid: String,
-    pub(crate) signing_key: EncodingKey,
-    pub(crate) verifying_keys: BTreeMap<String, DecodingKey>,
+    current_kid: String,
+    signing_key: EncodingKey,
+    pub(super) verifying_keys: BTreeMap<String, DecodingKey>,
     validation: Validation,
-    pub(crate) voting_validation: Validation,
+    pub(super) voting_validation: Validation,
 }
 
-impl fmt::Debug for TokenService {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Tokens(current: {:?})", self.current_kid)
-    }
+fn build_validation(audience: &str) -> Validation {
+    let mut validation = Validation::new(Algorithm::EdDSA);
+    validation.set_audience(&[audience]);
+    validation.set_required_spec_claims(&["aud", "exp", "sub"]);
+    // `is_current` checks the expiry against the service's own clock.
+    validation.validate_exp = false;
+    validation
+}
+
+/// Whether a token with these claims is valid at `now`.
+pub(super) fn is_current(iat: i64, exp: i64, now: Timestamp) -> bool {
+    exp > now.as_seconds() && iat <= (now + TimeDelta::minutes(1)).as_seconds()
 }
 
 impl TokenService {
@@ -125,21 +133,12 @@ impl TokenService {
             verifying_keys.insert(id.clone(), DecodingKey::from_ed_der(key.as_bytes()));
         }
 
-        let mut validation = Validation::new(Algorithm::EdDSA);
-        validation.set_audience(&[AUDIENCE]);
-        validation.set_required_spec_claims(&["aud", "exp", "sub"]);
-        // Disable the library's expiry check, because `verify` checks the expiry against the
-        // service's own clock.
-        validation.validate_exp = false;
-
-        let signing_key = EncodingKey::from_ed_der(key_ring.current_key()?.as_slice());
-        let cast_validation = super::cast_token::validation();
         Some(Self {
             current_kid: key_ring.current.clone(),
-            signing_key,
+            signing_key: EncodingKey::from_ed_der(key_ring.current_key()?.as_slice()),
             verifying_keys,
-            validation,
-            voting_validation: cast_validation,
+            validation: build_validation(AUDIENCE),
+            voting_validation: build_validation(super::cast_token::AUDIENCE),
         })
     }
 
@@ -154,26 +153,33 @@ impl TokenService {
         let exp = iat.saturating_add(LIFETIME_SECS);
         let claims =
             Claims { aud: AUDIENCE.into(), sub: account.clone(), sid: session.clone(), iat, exp };
-
-        let header =
-            Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
-        jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()
+        self.sign(&claims)
     }
 
     /// The token's claims, if it is valid and has not expired.
     pub fn verify(&self, token: &str, now: Timestamp) -> Option<Claims> {
+        let claims: Claims = self.decode(token, &self.validation)?;
+        is_current(claims.iat, claims.exp, now).then_some(claims)
+    }
+
+    pub(super) fn sign(&self, claims: &impl Serialize) -> Option<String> {
+        let header =
+            Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
+        jsonwebtoken::encode(&header, claims, &self.signing_key).ok()
+    }
+
+    /// Checks the signature and the audience, but not the times.
+    pub(super) fn decode<C: DeserializeOwned>(
+        &self,
+        token: &str,
+        validation: &Validation,
+    ) -> Option<C> {
         if token.len() > 2048 {
             return None;
         }
 
         let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
-        let claims =
-            jsonwebtoken::decode::<Claims>(token, self.verifying_keys.get(&kid)?, &self.validation)
-                .ok()?
-                .claims;
-
-        (claims.exp > now.as_seconds() && claims.iat <= (now + TimeDelta::minutes(1)).as_seconds())
-            .then_some(claims)
+        Some(jsonwebtoken::decode(token, self.verifying_keys.get(&kid)?, validation).ok()?.claims)
     }
 }
 

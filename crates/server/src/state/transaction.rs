@@ -155,7 +155,7 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
 
     let has_paused = store::write(connection, |conn| {
         let ctx = &mut service.context(conn, now, &mut rng);
-        continuity::adopt_database(ctx, identity, &heads, service.replication())
+        continuity::adopt_database(ctx, identity, &heads, service.replication)
     })?;
     if has_paused {
         tracing::error!(
@@ -169,7 +169,7 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
 
 /// Creates a random generator. It is unpredictable, unless a test has given the service a seed.
 pub(crate) fn new_rng(service: &Service) -> Result<ChaCha20Rng, Error> {
-    service.seeded_rngs().map_or_else(system_rng, |rngs| Ok(rngs.next_rng()))
+    service.seeded_rngs.as_ref().map_or_else(system_rng, |rngs| Ok(rngs.next_rng()))
 }
 
 /// Creates a random generator seeded by the operating system.

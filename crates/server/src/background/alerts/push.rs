@@ -67,12 +67,12 @@ impl AlertSender {
     }
 
     pub(super) fn has_channel(&self, service: &Service) -> bool {
-        service.alert_webhook().is_some() || !self.phones.is_empty()
+        service.alert_webhook.is_some() || !self.phones.is_empty()
     }
 
     /// Sends the alerts that are due. The SMS contains no details, so one covers all findings.
     pub(super) fn push(&mut self, service: &Service, findings: &[Finding]) {
-        if let Some(webhook) = service.alert_webhook() {
+        if let Some(webhook) = &service.alert_webhook {
             let mut posts_left = MAX_POSTS_PER_CHECK;
             for finding in findings {
                 let subject = to_subject(finding);
@@ -124,7 +124,7 @@ impl AlertSender {
             tracing::error!(%error, "the failure of an alert cannot be forgotten");
         }
 
-        if let Some(webhook) = service.alert_webhook()
+        if let Some(webhook) = &service.alert_webhook
             && self.claim(service, AlertChannel::Webhook, ALL_CLEAR_SUBJECT)
         {
             self.record(

@@ -22,7 +22,7 @@ fn connect(service: &Service) -> Result<Connection, StartFault> {
 
 /// Fails if the secrets belong to a different database, and logs any missing keys.
 fn check_keys(connection: &mut Connection, service: &Service) -> Result<(), StartFault> {
-    match keys::check_at_start(connection, service.vault())? {
+    match keys::check_at_start(connection, &service.vault)? {
         KeyVerdict::Usable(faults) => {
             for [_, fault] in faults.iter().map(KeyFault::describe) {
                 tracing::error!(

@@ -16,7 +16,7 @@ const STATEMENT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Returns a recent report, or a new one if `force_refresh` is set. This can block for seconds.
 pub fn report(service: &Service, force_refresh: bool) -> Report {
-    let mut latest = service.reports().latest.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut latest = service.reports.latest.lock().unwrap_or_else(PoisonError::into_inner);
     let now = service.now();
     let is_recent =
         |report: &&Report| (TimeDelta::ZERO..MAX_REPORT_AGE).contains(&(now - report.checked_at));
@@ -49,21 +49,21 @@ fn run_server_checks(service: &Service, now: Timestamp, is_brief: bool) -> Vec<F
         is_running: true,
         may_connect: !is_brief,
         is_brief,
-        has_alert_webhook: Ok(service.alert_webhook().is_some()),
-        stamp_authority: Ok(service.stamp_authority()),
+        has_alert_webhook: Ok(service.alert_webhook.is_some()),
+        stamp_authority: Ok(service.stamp_authority.as_ref()),
         public_url: service.public_url(),
-        https_ca_file: service.https_ca_file(),
-        site: service.site(),
-        proxy_count: service.proxy_count(),
+        https_ca_file: service.https_ca_file.as_deref(),
+        site: &service.site,
+        proxy_count: service.proxy_count,
         database_url: service.database_url(),
-        replication: service.replication(),
-        budgets: service.budget_limits(),
+        replication: service.replication,
+        budgets: service.budget_limits,
         backup_folder: service.backup_folder(),
-        holidays: Ok(service.holidays()),
-        holiday_gaps: Some(&service.reports().holiday_gaps),
+        holidays: Ok(service.holidays.as_ref()),
+        holiday_gaps: Some(&service.reports.holiday_gaps),
         secrets: Ok(KeyedSetup {
-            is_test: service.has_test_secrets(),
-            vault: service.vault(),
+            is_test: service.has_test_secrets,
+            vault: &service.vault,
             sms: Ok(service.sms()),
             has_real_names: Ok(service.identity_service().is_configured()),
         }),

@@ -46,7 +46,7 @@ impl Call {
             return Ok(());
         }
 
-        let queue = self.service.reservation_queue();
+        let queue = &self.service.reservation_queue;
         let is_token = self.bearer_token().is_some_and(program_tokens::has_prefix);
         let entrance = is_token.then_some(&queue.token_entrance);
         let acquire = async {
@@ -54,7 +54,7 @@ impl Call {
             for gate in entrance.into_iter().chain([&queue.turn]) {
                 permits.push(gate.clone().acquire_owned().await.ok()?);
             }
-            permits.push(self.service.memory_workers().reserve(1).await?);
+            permits.push(self.service.memory_workers.reserve(1).await?);
             Some(permits)
         };
 

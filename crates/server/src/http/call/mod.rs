@@ -192,7 +192,7 @@ impl Call {
     }
 
     pub(crate) fn client_ip(&self) -> Option<IpAddr> {
-        middleware::client_address(&self.request, self.service.proxy_count())
+        middleware::client_address(&self.request, self.service.proxy_count)
     }
 
     /// Where the request comes from, as the tour judges it.
@@ -249,7 +249,7 @@ impl Call {
             return self.wait_for(job).await;
         }
 
-        let result = self.service.memory_workers().run(job).await;
+        let result = self.service.memory_workers.run(job).await;
         result.ok_or_else(|| self.problem(Code::Busy.into()))
     }
 

@@ -13,7 +13,7 @@ use crate::state::transaction;
 impl Call {
     /// Returns the hash to store for a new password.
     pub async fn hash_password(&self, new_password: Arc<Password>) -> Result<String, Problem> {
-        let cost = self.service.password_cost();
+        let cost = self.service.password_cost;
         self.run_hashing_job(move |rng| Ok(password::hash(rng, &new_password, cost)?)).await
     }
 
@@ -37,6 +37,6 @@ impl Call {
     {
         let service = self.service.clone();
         let job = move || job(&mut transaction::new_rng(&service)?);
-        self.to_value(self.service.hash_workers().run(job).await)
+        self.to_value(self.service.hash_workers.run(job).await)
     }
 }

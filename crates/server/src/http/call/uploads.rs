@@ -39,7 +39,7 @@ impl Call {
         payload: web::Payload,
         max_bytes: usize,
     ) -> Result<Bytes, Problem> {
-        let slot = self.wait_for_slot(&self.service.uploads().staff_slots).await;
+        let slot = self.wait_for_slot(&self.service.uploads.staff_slots).await;
         let (slot, payload) = discard_if_refused(slot, payload, max_bytes).await?;
         Ok(slot.attach_to(self.read_file(payload, max_bytes, OVERSIZED_FILE_ADVICE).await?))
     }
@@ -90,7 +90,7 @@ impl Call {
         payload: web::Payload,
         kind: Kind,
     ) -> Result<Upload, Problem> {
-        let slot = self.wait_for_slot(&self.service.uploads().staff_slots).await;
+        let slot = self.wait_for_slot(&self.service.uploads.staff_slots).await;
         let (slot, payload) = discard_if_refused(slot, payload, MAX_UPLOAD_BYTES).await?;
 
         let advice =
@@ -98,7 +98,7 @@ impl Call {
         let bytes = self.read_file(payload, MAX_UPLOAD_BYTES, advice).await?;
         let file = self.sanitize_file(bytes, kind).await?;
 
-        let upload = self.service.uploads().wait_to_store(Uploader::Staff, slot, file).await;
+        let upload = self.service.uploads.wait_to_store(Uploader::Staff, slot, file).await;
         upload.map_err(|code| self.problem(code.into()))
     }
 
@@ -113,7 +113,7 @@ impl Call {
         let slot = async {
             self.check_attempt_limit()?;
             self.query_anonymous_value(check).await?;
-            self.wait_for_slot(&self.service.uploads().visitor_slots).await
+            self.wait_for_slot(&self.service.uploads.visitor_slots).await
         };
         let (slot, payload) = discard_if_refused(slot.await, payload, MAX_UPLOAD_BYTES).await?;
         let bytes = self.read_file(payload, MAX_UPLOAD_BYTES, OVERSIZED_FILE_ADVICE).await?;
@@ -125,7 +125,7 @@ impl Call {
         let file = self.sanitize_file(bytes, kind).await?;
         self.spend_upload_quota(file.content().len().saturating_sub(advance))?;
 
-        let upload = self.service.uploads().wait_to_store(Uploader::Visitor, slot, file).await;
+        let upload = self.service.uploads.wait_to_store(Uploader::Visitor, slot, file).await;
         upload.map_err(|code| self.problem(code.into()))
     }
 
@@ -141,16 +141,16 @@ impl Call {
     /// Prepares a received photo or document for storing, without a database connection.
     pub async fn sanitize_file(&self, bytes: Bytes, kind: Kind) -> Result<SanitisedFile, Problem> {
         let busy = || self.problem(Code::Busy.into());
-        let _turn = self.service.uploads().sanitize_queue.acquire().await.ok().ok_or_else(busy)?;
+        let _turn = self.service.uploads.sanitize_queue.acquire().await.ok().ok_or_else(busy)?;
 
         // Other PDFs are evidence that only staff see, so they stay as they were given.
         let is_public_pdf = kind == Kind::Annex && files::is_whole_pdf(&bytes);
         let bytes = if is_public_pdf { self.strip_pdf(bytes).await? } else { bytes };
 
         // The queued uploads need memory too, which leaves none for a spreadsheet at the same time.
-        let _no_import = self.service.reservation_queue().take_turn().await.ok_or_else(busy)?;
+        let _no_import = self.service.reservation_queue.take_turn().await.ok_or_else(busy)?;
         let job = move || files::sanitise(&PictureEncoder, kind, &bytes);
-        let result = self.service.memory_workers().run_alone(job).await.ok_or_else(busy)?;
+        let result = self.service.memory_workers.run_alone(job).await.ok_or_else(busy)?;
         result.map_err(|refusal| self.problem(refusal.into()))
     }
 

@@ -3,8 +3,6 @@
 //! WeCom (企业微信) and DingTalk (钉钉) accept the same JSON, which is also sent to any other URL. Feishu
 //! (飞书) has its own format. All three report errors in the body of a 200 response.
 
-use std::fmt;
-
 use serde_json::{Value, json};
 use ureq::Agent;
 use ureq::tls::RootCerts;
@@ -25,12 +23,6 @@ const FEISHU_PATH: &str = "/open-apis/bot/";
 pub struct AlertWebhook {
     url: Zeroizing<String>,
     agent: Agent,
-}
-
-impl fmt::Debug for AlertWebhook {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("AlertWebhook")
-    }
 }
 
 impl AlertWebhook {

@@ -182,12 +182,6 @@ pub struct SmsSender {
     calls: usize,
 }
 
-impl fmt::Debug for SmsSender {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Post({:?})", self.mode)
-    }
-}
-
 /// Returns the service's URL without `https://`, as people type it.
 pub fn host(public_url: &str) -> &str {
     public_url.split_once("://").map_or(public_url, |(_, host)| host)

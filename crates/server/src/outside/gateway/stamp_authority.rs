@@ -1,7 +1,5 @@
 //! An HTTP client for a timestamp authority (RFC 3161 section 3.4). Only digests are sent.
 
-use std::fmt;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ureq::Agent;
@@ -33,12 +31,6 @@ pub struct StampAuthority {
     url: Zeroizing<String>,
     authorization: Option<Zeroizing<String>>,
     agent: Agent,
-}
-
-impl fmt::Debug for StampAuthority {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("StampAuthority")
-    }
 }
 
 /// The `Authorization` header for HTTP Basic authentication (RFC 7617).

@@ -5,7 +5,8 @@ pub(crate) mod open;
 pub(crate) mod restore;
 mod staff_accounts;
 
-use std::path::{Path, PathBuf};
+use std::fmt;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -48,20 +49,20 @@ use crate::{AlertWebhook, StampAuthority};
 const DEMO_POLLING_INTERVAL: Duration = Duration::from_millis(150);
 
 /// A configured service, ready to be started.
-#[derive(Debug)]
 pub struct Service {
     database_url: String,
     pool: Pool,
     lanes: Lanes,
-    reservation_queue: ReservationQueue,
-    replication: Replication,
+    pub(crate) reservation_queue: ReservationQueue,
+    pub(crate) replication: Replication,
     written_heads: WrittenHeads,
     clock: Clock,
-    seeded_rngs: Option<SeededRngs>,
+    /// `None` unless a test has given the service a seed.
+    pub(crate) seeded_rngs: Option<SeededRngs>,
     on_demand_jobs: Option<OnDemandJobs>,
     failed_jobs: Arc<FailedJobs>,
-    vault: Vault,
-    holidays: Option<HolidayTable>,
+    pub(crate) vault: Vault,
+    pub(crate) holidays: Option<HolidayTable>,
     caches: Caches,
     tokens: TokenService,
     limits: Limits,
@@ -69,20 +70,23 @@ pub struct Service {
     sms: SmsSender,
     identity: IdentityService,
     pages: PageFiles,
-    site: Site,
+    pub(crate) site: Site,
     /// The program's version, with its commit if that is known.
     version: &'static str,
-    password_cost: HashCost,
-    hash_workers: Workers,
-    uploads: Uploads,
-    budget_limits: budgets::Limits,
-    memory_workers: Workers,
+    pub(crate) password_cost: HashCost,
+    pub(crate) hash_workers: Workers,
+    /// Limits how many files are received at once, because each is held in memory.
+    pub(crate) uploads: Uploads,
+    pub(crate) budget_limits: budgets::Limits,
+    /// Runs the jobs that unpack, parse or decode. Each can need 256 MiB.
+    pub(crate) memory_workers: Workers,
     backup_folder: Option<BackupFolder>,
-    https_ca_file: Option<PathBuf>,
-    reports: ReportCache,
-    alert_webhook: Option<AlertWebhook>,
-    stamp_authority: Option<StampAuthority>,
-    has_test_secrets: bool,
+    pub(crate) https_ca_file: Option<PathBuf>,
+    /// The latest result of the system checks.
+    pub(crate) reports: ReportCache,
+    pub(crate) alert_webhook: Option<AlertWebhook>,
+    pub(crate) stamp_authority: Option<StampAuthority>,
+    pub(crate) has_test_secrets: bool,
     has_public_address: bool,
     is_desktop: bool,
     /// The folders in which a desktop keeps the data that restores have replaced.
@@ -94,13 +98,20 @@ pub struct Service {
     shortcut: Option<Arc<dyn Shortcut>>,
     /// Set only in `yepiao tour`.
     guide: Option<Arc<dyn Guide>>,
-    allowed_origins: AllowedOrigins,
+    pub(crate) allowed_origins: AllowedOrigins,
     public_url: String,
-    proxy_count: u8,
+    pub(crate) proxy_count: u8,
     /// The `yepiao` binary, which reads PDFs in a process of its own.
     pub program: PathBuf,
     pub workers: usize,
     pub(crate) handles_signals: bool,
+}
+
+/// The settings are left out, because many of them contain secrets.
+impl fmt::Debug for Service {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Service({})", self.public_url)
+    }
 }
 
 impl Service {
@@ -171,11 +182,6 @@ impl Service {
         Self { budget_limits, ..self }
     }
 
-    /// The configured limits on SMS messages and file storage.
-    pub(crate) const fn budget_limits(&self) -> budgets::Limits {
-        self.budget_limits
-    }
-
     /// Sets the timestamp authority.
     pub fn with_stamp_authority(self, stamp_authority: Option<StampAuthority>) -> Self {
         Self { stamp_authority, ..self }
@@ -189,10 +195,6 @@ impl Service {
     /// Sets the origins that get CORS headers.
     pub fn with_allowed_origins(self, allowed_origins: AllowedOrigins) -> Self {
         Self { allowed_origins, ..self }
-    }
-
-    pub(crate) const fn allowed_origins(&self) -> &AllowedOrigins {
-        &self.allowed_origins
     }
 
     /// Enables the shortcut of the empty demo.
@@ -297,11 +299,6 @@ impl Service {
         &self.clock
     }
 
-    /// `None` unless a test has given the service a seed.
-    pub(crate) const fn seeded_rngs(&self) -> Option<&SeededRngs> {
-        self.seeded_rngs.as_ref()
-    }
-
     /// `None` unless the clock stands still.
     pub(crate) const fn on_demand_jobs(&self) -> Option<&OnDemandJobs> {
         self.on_demand_jobs.as_ref()
@@ -321,29 +318,12 @@ impl Service {
         &self.pool
     }
 
-    pub const fn replication(&self) -> Replication {
-        self.replication
-    }
-
     pub(crate) const fn written_heads(&self) -> &WrittenHeads {
         &self.written_heads
     }
 
-    /// The cost setting for hashing new passwords.
-    pub(crate) const fn password_cost(&self) -> HashCost {
-        self.password_cost
-    }
-
     pub const fn lanes(&self) -> &Lanes {
         &self.lanes
-    }
-
-    pub(crate) const fn reservation_queue(&self) -> &ReservationQueue {
-        &self.reservation_queue
-    }
-
-    pub const fn vault(&self) -> &Vault {
-        &self.vault
     }
 
     pub const fn tokens(&self) -> &TokenService {
@@ -390,24 +370,6 @@ impl Service {
         self.version
     }
 
-    pub const fn site(&self) -> &Site {
-        &self.site
-    }
-
-    pub(crate) const fn hash_workers(&self) -> &Workers {
-        &self.hash_workers
-    }
-
-    /// Limits how many files are received at once, because each is held in memory.
-    pub const fn uploads(&self) -> &Uploads {
-        &self.uploads
-    }
-
-    /// Runs the jobs that unpack, parse or decode. Each can need 256 MiB.
-    pub(crate) const fn memory_workers(&self) -> &Workers {
-        &self.memory_workers
-    }
-
     pub const fn caches(&self) -> &Caches {
         &self.caches
     }
@@ -416,38 +378,9 @@ impl Service {
         self.backup_folder.as_ref()
     }
 
-    pub fn https_ca_file(&self) -> Option<&Path> {
-        self.https_ca_file.as_deref()
-    }
-
-    pub(crate) const fn stamp_authority(&self) -> Option<&StampAuthority> {
-        self.stamp_authority.as_ref()
-    }
-
-    pub const fn alert_webhook(&self) -> Option<&AlertWebhook> {
-        self.alert_webhook.as_ref()
-    }
-
-    /// The latest result of the system checks.
-    pub const fn reports(&self) -> &ReportCache {
-        &self.reports
-    }
-
     /// Whether owners' phones can reach the service. With test secrets, any address counts.
     pub const fn has_public_address(&self) -> bool {
         self.has_public_address
-    }
-
-    pub(crate) const fn has_test_secrets(&self) -> bool {
-        self.has_test_secrets
-    }
-
-    pub const fn holidays(&self) -> Option<&HolidayTable> {
-        self.holidays.as_ref()
-    }
-
-    pub const fn proxy_count(&self) -> u8 {
-        self.proxy_count
     }
 
     pub(crate) fn is_https(&self) -> bool {

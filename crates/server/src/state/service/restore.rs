@@ -1,8 +1,9 @@
 //! Resumes the public logs after the database was restored from a backup.
 
 use yepiao_election::log::note::Note;
-use yepiao_flows::voting::convening::log::RestoreVerdict;
-use yepiao_flows::{self as flows, Context, Error, Refusal};
+use yepiao_flows::voting::balloting::opening::load_log_key;
+use yepiao_flows::voting::convening::log::{self, RestoreVerdict};
+use yepiao_flows::{Context, Error, Refusal};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
 use yepiao_store::{TimeDelta, Timestamp};
@@ -56,15 +57,9 @@ impl Service {
     /// ignored here, because [`Self::confirm_log`] reports them.
     pub fn record_proven_losses(&self, notes: &[Note]) -> Result<(), StartFault> {
         for note in notes {
-            self.run_flow(|ctx| {
-                match flows::voting::convening::log::record_proven_loss(
-                    ctx,
-                    note,
-                    flows::voting::balloting::opening::load_log_key,
-                ) {
-                    Err(Error::Refused(_)) => Ok(()),
-                    result => result,
-                }
+            self.run_flow(|ctx| match log::record_proven_loss(ctx, note, load_log_key) {
+                Err(Error::Refused(_)) => Ok(()),
+                result => result,
             })?;
         }
         Ok(())
@@ -84,12 +79,7 @@ impl Service {
         accept_loss: bool,
     ) -> Result<(PollId, RestoreVerdict), StartFault> {
         self.run_flow_with_message(|ctx| {
-            flows::voting::convening::log::confirm_restore(
-                ctx,
-                checkpoint,
-                accept_loss,
-                flows::voting::balloting::opening::load_log_key,
-            )
+            log::confirm_restore(ctx, checkpoint, accept_loss, load_log_key)
         })
     }
 
@@ -99,9 +89,7 @@ impl Service {
         poll: &PollId,
         accept_loss: bool,
     ) -> Result<Option<RestoreVerdict>, StartFault> {
-        self.run_flow_with_message(|ctx| {
-            flows::voting::convening::log::resume_without_checkpoint(ctx, poll, accept_loss)
-        })
+        self.run_flow_with_message(|ctx| log::resume_without_checkpoint(ctx, poll, accept_loss))
     }
 
     /// Like [`Self::list_unconfirmed_logs`], but it never ends the restore.
@@ -111,7 +99,7 @@ impl Service {
 
     /// Lists the polls whose restored log has not yet been confirmed with a checkpoint.
     pub fn list_unconfirmed_logs(&self) -> Result<Vec<PollId>, StartFault> {
-        self.run_flow(flows::voting::convening::log::waiting_polls)
+        self.run_flow(log::waiting_polls)
     }
 
     /// Runs a flow for the command line, and turns a refusal into a readable message.

@@ -25,12 +25,9 @@ impl Service {
         self.sms().check_can_send(StaffText::Code).map_err(refuse)?;
 
         let code = transaction::write(self, |ctx| staff::create(ctx, recipient))?;
-        if let Err(fault) = self.sms().send_to_staff(
-            StaffText::Code,
-            &code.phone,
-            Some(code.code.as_str()),
-            self.now(),
-        ) {
+        let digits = Some(code.code.as_str());
+        if let Err(fault) = self.sms.send_to_staff(StaffText::Code, &code.phone, digits, self.now())
+        {
             transaction::write(self, |ctx| staff::cancel(ctx, &code))?;
             return Err(refuse(fault));
         }
@@ -47,17 +44,14 @@ impl Service {
             return;
         }
 
-        let failure =
-            match transaction::write(self, |ctx| staff::reserve_reset_notice(ctx, account)) {
-                Ok(Some(phone)) => self
-                    .sms()
-                    .send_to_staff(StaffText::ResetLinkMade, &phone, None, self.now())
-                    .err()
-                    .map(|fault| fault.to_string()),
-                Ok(None) => None,
-                Err(error) => Some(error.to_string()),
-            };
-        if let Some(fault) = failure {
+        let notify = || -> Result<(), String> {
+            let reserved =
+                transaction::write(self, |ctx| staff::reserve_reset_notice(ctx, account));
+            let Some(phone) = reserved.map_err(|error| error.to_string())? else { return Ok(()) };
+            let sent = self.sms.send_to_staff(StaffText::ResetLinkMade, &phone, None, self.now());
+            sent.map_err(|fault| fault.to_string())
+        };
+        if let Err(fault) = notify() {
             tracing::warn!(cause = %fault, "a member of the staff was not told of a reset link");
         }
     }
