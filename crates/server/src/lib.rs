@@ -30,8 +30,7 @@ pub use background::backups::BackupFolder;
 pub use background::backups::room::describe_space_shortage;
 pub(crate) use outside::gateway::SmsFinding;
 pub use outside::gateway::{
-    AlertWebhook, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender, StampAuthority,
-    Way,
+    AlertWebhook, Provider, ProviderSettings, Sms, SmsError, SmsSender, StampAuthority, Way,
 };
 pub use outside::identity::check_identity;
 pub use render::page_files::{BuiltPages, offline_pages};

@@ -2,9 +2,11 @@
 
 use std::fmt::Display;
 
+use yepiao_flows::{Context, Error};
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 
 use crate::state::service::Service;
+use crate::state::transaction;
 
 /// What a job was working on.
 #[derive(Debug, Clone, Copy)]
@@ -30,4 +32,14 @@ pub(crate) fn report(service: &Service, subject: Subject<'_>, message: &str, err
     if let Some(jobs) = service.on_demand_jobs() {
         jobs.note_failure(format!("{message}: {error} ({subject:?})"));
     }
+}
+
+/// Runs a job's query. If it fails, this reports `message` and returns `None`.
+pub(super) fn read_or_report<T>(
+    service: &Service,
+    message: &str,
+    flow: impl Fn(&mut Context<'_>) -> Result<T, Error>,
+) -> Option<T> {
+    let result = transaction::read(service, flow);
+    result.inspect_err(|error| report(service, Subject::Service, message, error)).ok()
 }

@@ -68,7 +68,7 @@ pub fn run_due_jobs(service: &Service) -> BTreeSet<String> {
     webhooks::deliver_due_events(service);
 
     let mut saved_heads = jobs.saved_heads.lock().unwrap_or_else(PoisonError::into_inner);
-    backups::save_checkpoints_once(service, &mut saved_heads);
+    backups::save_all(service, &mut saved_heads, false);
 
     std::mem::take(&mut jobs.failures.lock().unwrap_or_else(PoisonError::into_inner))
 }

@@ -8,6 +8,7 @@ use actix_web::web;
 use yepiao_flows::base::clock;
 use yepiao_flows::base::clock::ClockJump;
 use yepiao_flows::governance::lists::ending;
+use yepiao_flows::governance::terms;
 use yepiao_flows::owners::rolls::{create, lookup};
 use yepiao_flows::upkeep::failed_jobs::Job;
 use yepiao_flows::upkeep::rehearsals;
@@ -20,7 +21,7 @@ use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_store::{self as store, TimeDelta, Timestamp};
 
 use crate::background::disk;
-use crate::background::failures::{Subject, report};
+use crate::background::failures::{Subject, read_or_report, report};
 use crate::http::problem;
 use crate::state::clock::to_rfc3339;
 use crate::state::service::Service;
@@ -38,6 +39,7 @@ const FIRST_ERASURE_BATCH: usize = 10;
 const MAX_ROUND_GAP: TimeDelta = TimeDelta::minutes(30);
 /// Maximum number of lists closed per round. Each one loads a roll, which must not delay polls.
 const LISTS_PER_ROUND: usize = 10;
+const ERASURE_FAILURE: &str = "expired data cannot be erased";
 
 /// State carried over from one round to the next.
 #[derive(Debug, Default)]
@@ -116,13 +118,10 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         }
     }
 
-    let mut due =
-        match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
-            Ok(due) => due,
-            Err(error) => {
-                return report(service, Subject::Service, "what is due cannot be read", &error);
-            }
-        };
+    let list_due = |ctx: &mut Context<'_>| schedule::list_due(ctx, last_timer.as_ref());
+    let Some(mut due) = read_or_report(service, "what is due cannot be read", list_due) else {
+        return;
+    };
     if last_timer.is_none() && due.len() < schedule::BATCH_SIZE {
         let is_due = |poll: &PollId| due.iter().any(|timer| timer.poll_id == *poll);
         service.failed_jobs().forget(|job| matches!(job, Job::Timer(poll) if !is_due(poll)));
@@ -160,12 +159,8 @@ fn attempt<T>(
 
 /// Closes consultations whose deadline for entering responses has passed.
 fn close_due_lists(service: &Service, backlog: &mut Backlog) {
-    let mut due = match transaction::read(service, ending::list_due) {
-        Ok(due) => due,
-        Err(error) => {
-            return report(service, Subject::Service, "lists that are due cannot be read", &error);
-        }
-    };
+    let due = read_or_report(service, "lists that are due cannot be read", ending::list_due);
+    let Some(mut due) = due else { return };
 
     let is_due = |list: &NamedListId| due.iter().any(|(_, other)| other == list);
     service.failed_jobs().forget(|job| matches!(job, Job::CloseList(_, list) if !is_due(list)));
@@ -185,20 +180,10 @@ fn close_due_lists(service: &Service, backlog: &mut Backlog) {
 
 /// Indexes one batch of a roll that was stored by an older version.
 fn index_older_roll(service: &Service, backlog: &mut Backlog) {
-    let community = match transaction::read(service, |ctx| {
+    let community = read_or_report(service, "rolls without an index cannot be read", |ctx| {
         lookup::find_unindexed_community(ctx, &backlog.failed_index)
-    }) {
-        Ok(Some(community)) => community,
-        Ok(None) => return,
-        Err(error) => {
-            return report(
-                service,
-                Subject::Service,
-                "rolls without an index cannot be read",
-                &error,
-            );
-        }
-    };
+    });
+    let Some(community) = community.flatten() else { return };
 
     if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community))
     {
@@ -210,30 +195,17 @@ fn index_older_roll(service: &Service, backlog: &mut Backlog) {
 
 /// Updates committee terms for elections that an older version finalised or annulled.
 fn update_terms(service: &Service) {
-    let communities = match transaction::read(
-        service,
-        yepiao_flows::governance::terms::list_communities_behind,
-    ) {
-        Ok(communities) => communities,
-        Err(error) => {
-            return report(service, Subject::Service, "final elections cannot be read", &error);
-        }
-    };
+    let due =
+        read_or_report(service, "final elections cannot be read", terms::list_communities_behind);
+    let Some(due) = due else { return };
 
-    service
-        .failed_jobs()
-        .forget(|job| matches!(job, Job::UpdateTerm(id) if !communities.contains(id)));
+    service.failed_jobs().forget(|job| matches!(job, Job::UpdateTerm(id) if !due.contains(id)));
 
-    for community in communities {
-        if let Err(error) = attempt(service, Job::UpdateTerm(community.clone()), |ctx| {
-            yepiao_flows::governance::terms::catch_up(ctx, &community)
-        }) {
-            report(
-                service,
-                Subject::Community(&community),
-                "a final election cannot be applied to the committee's term",
-                &error,
-            );
+    for community in due {
+        let job = Job::UpdateTerm(community.clone());
+        if let Err(error) = attempt(service, job, |ctx| terms::catch_up(ctx, &community)) {
+            let message = "a final election cannot be applied to the committee's term";
+            report(service, Subject::Community(&community), message, &error);
         }
     }
 }
@@ -250,25 +222,21 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
         if let Err(error) = transaction::write(service, erasure::delete_expired) {
-            report(service, Subject::Service, "expired data cannot be erased", &error);
+            report(service, Subject::Service, ERASURE_FAILURE, &error);
         }
     }
 
     if is_check_due || backlog.is_journal_due {
         let is_cleared = service.pool().try_clear_journal().unwrap_or_else(|error| {
-            report(service, Subject::Service, "expired data cannot be erased", &Error::from(error));
+            report(service, Subject::Service, ERASURE_FAILURE, &Error::from(error));
             true
         });
         backlog.is_journal_due = !is_cleared;
     }
 
     if is_check_due && backlog.unchecked_communities.is_empty() {
-        match transaction::read(service, erasure::list_communities) {
-            Ok(communities) => backlog.unchecked_communities = communities.into(),
-            Err(error) => {
-                report(service, Subject::Service, "expired data cannot be erased", &error);
-            }
-        }
+        let communities = read_or_report(service, ERASURE_FAILURE, erasure::list_communities);
+        backlog.unchecked_communities = communities.unwrap_or_default().into();
         batch_size = FIRST_ERASURE_BATCH;
     }
 
@@ -284,41 +252,27 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
             }
         });
         if let Err(error) = service.failed_jobs().track(Job::Erase(community.clone()), result) {
-            report(
-                service,
-                Subject::Community(&community),
-                "expired data cannot be erased",
-                &error,
-            );
+            report(service, Subject::Community(&community), ERASURE_FAILURE, &error);
         }
     }
 }
 
 /// Removes roll versions and voter lists that are incomplete because the program was stopped.
 fn remove_incomplete_data(service: &Service) {
-    let remove_batch = || -> Result<bool, Error> {
+    if let Err(error) = roll_back_abandoned_batches(service) {
+        let message = "what was not written to its end cannot be removed";
+        report(service, Subject::Service, message, &error);
+    }
+}
+
+fn roll_back_abandoned_batches(service: &Service) -> Result<(), Error> {
+    loop {
         if let Some(incomplete) = transaction::read(service, create::find_abandoned_version)? {
             transaction::write(service, |ctx| create::roll_back_batch(ctx, &incomplete))?;
         } else if let Some(poll) = transaction::read(service, voters::find_abandoned_list)? {
             transaction::write(service, |ctx| voters::roll_back_batch(ctx, &poll))?;
         } else {
-            return Ok(false);
-        }
-        Ok(true)
-    };
-
-    loop {
-        match remove_batch() {
-            Ok(true) => {}
-            Ok(false) => return,
-            Err(error) => {
-                return report(
-                    service,
-                    Subject::Service,
-                    "what was not written to its end cannot be removed",
-                    &error,
-                );
-            }
+            return Ok(());
         }
     }
 }
@@ -368,10 +322,8 @@ pub(crate) fn log_clock_jump(jump: ClockJump) {
 
 /// Sends the reminders that voters asked for.
 fn send_reminders(service: &Service) {
-    let due = match transaction::read(service, reminders::list_due) {
-        Ok(due) => due,
-        Err(error) => return report(service, Subject::Service, "reminders cannot be read", &error),
-    };
+    let due = read_or_report(service, "reminders cannot be read", reminders::list_due);
+    let Some(due) = due else { return };
 
     let is_due = |poll: &PollId| due.contains_key(poll);
     service.failed_jobs().forget(|job| matches!(job, Job::Reminders(poll) if !is_due(poll)));
@@ -385,23 +337,14 @@ fn send_reminders(service: &Service) {
 }
 
 fn delete_expired_rehearsals(service: &Service) {
-    let expired_rehearsals = match transaction::read(service, rehearsals::list_expired) {
-        Ok(expired) => expired,
-        Err(error) => {
-            return report(service, Subject::Service, "rehearsals cannot be read", &error);
-        }
-    };
+    let expired = read_or_report(service, "rehearsals cannot be read", rehearsals::list_expired);
 
-    for rehearsal in expired_rehearsals {
+    for rehearsal in expired.unwrap_or_default() {
         let community = &rehearsal.id;
+        let subject = Subject::Community(community);
         match transaction::write(service, |ctx| rehearsals::delete(ctx, &rehearsal, None)) {
             Ok(()) => tracing::info!(%community, "rehearsal deleted"),
-            Err(error) => report(
-                service,
-                Subject::Community(community),
-                "a rehearsal cannot be deleted",
-                &error,
-            ),
+            Err(error) => report(service, subject, "a rehearsal cannot be deleted", &error),
         }
     }
 }

@@ -82,11 +82,10 @@ pub(super) fn deliver_due_events(service: &Service) {
 
 fn list_due(service: &Service, limit: usize) -> Vec<WebhookId> {
     let limit = i64::try_from(limit).unwrap_or(i64::MAX);
+    let message = "due webhooks cannot be read";
 
-    transaction::read(service, |ctx| delivery::list_due(ctx, limit)).unwrap_or_else(|error| {
-        failures::report(service, Subject::Service, "due webhooks cannot be read", &error);
-        Vec::new()
-    })
+    failures::read_or_report(service, message, |ctx| delivery::list_due(ctx, limit))
+        .unwrap_or_default()
 }
 
 fn begin(service: &Service, id: &WebhookId) -> Option<Attempt> {

@@ -5,7 +5,8 @@ use std::path::Path;
 use yepiao_assembly::message::set::{TemplateSet, template_title};
 use yepiao_assembly::message::signature;
 use yepiao_flows::base::secrets::Secrets;
-use yepiao_server::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender};
+use yepiao_server::background::checks::Level;
+use yepiao_server::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsSender};
 use zeroize::Zeroizing;
 
 use crate::cli::files;
@@ -468,7 +469,7 @@ fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, Co
     let findings = sender.check_account(read_system_clock(dialogue.lang)?);
     for finding in &findings {
         let words = finding.words.each_ref().map(String::as_str);
-        if finding.level == SmsLevel::Good { dialogue.say(words) } else { dialogue.warn(words) }?;
+        if finding.level == Level::Good { dialogue.say(words) } else { dialogue.warn(words) }?;
     }
-    Ok(findings.iter().all(|finding| finding.level != SmsLevel::Bad))
+    Ok(findings.iter().all(|finding| finding.level != Level::Bad))
 }

@@ -80,16 +80,9 @@ impl AlertSender {
                     posts_left = posts_left.saturating_sub(1);
                     // Several findings can have one subject, such as two templates that are held.
                     let related = findings.iter().filter(|other| to_subject(other) == subject);
-                    let text = related
-                        .map(|finding| describe(service, finding))
-                        .collect::<Vec<_>>()
-                        .join("\n\n");
-                    self.record(
-                        service,
-                        AlertChannel::Webhook,
-                        &[subject],
-                        webhook.post(&text).err().as_ref(),
-                    );
+                    let texts: Vec<_> = related.map(|finding| describe(service, finding)).collect();
+                    let failure = webhook.post(&texts.join("\n\n")).err();
+                    self.record(service, AlertChannel::Webhook, &[subject], failure);
                 }
             }
         }
@@ -102,7 +95,7 @@ impl AlertSender {
                 .collect();
             if !subjects.is_empty() {
                 let failure = self.send_sms(service);
-                self.record(service, AlertChannel::Sms, &subjects, failure.as_ref());
+                self.record(service, AlertChannel::Sms, &subjects, failure);
             }
         }
     }
@@ -127,12 +120,8 @@ impl AlertSender {
         if let Some(webhook) = &service.alert_webhook
             && self.claim(service, AlertChannel::Webhook, ALL_CLEAR_SUBJECT)
         {
-            self.record(
-                service,
-                AlertChannel::Webhook,
-                &[ALL_CLEAR_SUBJECT.to_owned()],
-                webhook.post(ALL_CLEAR).err().as_ref(),
-            );
+            let failure = webhook.post(ALL_CLEAR).err();
+            self.record(service, AlertChannel::Webhook, &[ALL_CLEAR_SUBJECT.to_owned()], failure);
         }
     }
 
@@ -174,11 +163,11 @@ impl AlertSender {
         service: &Service,
         channel: AlertChannel,
         subjects: &[String],
-        failure: Option<&Text<String>>,
+        failure: Option<Text<String>>,
     ) {
         let name = channel.as_str();
         let about = subjects.join(", ");
-        match failure {
+        match &failure {
             None => tracing::warn!(channel = name, %about, "the operator was alerted"),
             Some([_, cause]) => {
                 tracing::error!(channel = name, %about, %cause, "the operator cannot be alerted");
@@ -188,7 +177,7 @@ impl AlertSender {
         let due_at = service.now() + if failure.is_some() { RETRY } else { REPEAT };
         self.due_times.extend(subjects.iter().map(|subject| ((name, subject.clone()), due_at)));
         if let Err(error) = transaction::write(service, |ctx| {
-            alerts::record_outcome(ctx, channel, subjects, due_at, failure)
+            alerts::record_outcome(ctx, channel, subjects, due_at, failure.as_ref())
         }) {
             tracing::error!(%error, "an alert cannot be noted, so another instance may repeat it");
         }

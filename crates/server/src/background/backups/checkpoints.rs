@@ -42,42 +42,30 @@ enum SaveError {
 
 /// Saves checkpoints until the service stops. Returns at once if there is no backup folder.
 pub(crate) async fn save_checkpoints(service: web::Data<Service>) {
-    let Some(folder) = service.backup_folder().cloned() else { return };
+    if service.backup_folder().is_none() {
+        return;
+    }
     let interval = if service.clock().is_movable() { TEST_SAVE_INTERVAL } else { SAVE_INTERVAL };
 
     let mut polls = SavedHeads::new();
     for round in 0_u64.. {
         let service = service.clone();
-        let folder = folder.clone();
-        match web::block(move || {
-            save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_FULL_CHECK))
-        })
-        .await
-        {
-            Ok(next_polls) => polls = next_polls,
-            Err(_) => return,
-        }
+        let job = move || {
+            save_all(&service, &mut polls, round.is_multiple_of(ROUNDS_PER_FULL_CHECK));
+            polls
+        };
+        let Ok(next_polls) = web::block(job).await else { return };
+        polls = next_polls;
         actix_web::rt::time::sleep(interval).await;
     }
 }
 
-/// Runs a single round, if there is a backup folder.
-pub(crate) fn save_checkpoints_once(service: &Service, polls: &mut SavedHeads) {
-    if let Some(folder) = service.backup_folder() {
-        *polls = save_all(service, folder, std::mem::take(polls), false);
-    }
-}
-
-/// Saves the checkpoints of `polls` and of all logs that can still grow. Returns the polls for the
-/// next round, so that a log is saved once more after its last entry.
-fn save_all(
-    service: &Service,
-    folder: &BackupFolder,
-    mut polls: SavedHeads,
-    is_full_check: bool,
-) -> SavedHeads {
+/// Saves the checkpoints of `polls` and of all logs that can still grow. Leaves the polls for the
+/// next round in `polls`, so that a log is saved once more after its last entry.
+pub(crate) fn save_all(service: &Service, polls: &mut SavedHeads, is_full_check: bool) {
+    let Some(folder) = service.backup_folder() else { return };
     // Errors are ignored, because the scheduler already logs an unreachable database.
-    let Ok(active_logs) = transaction::read(service, log::list_active_logs) else { return polls };
+    let Ok(active_logs) = transaction::read(service, log::list_active_logs) else { return };
     let heads: BTreeMap<PollId, Option<Checkpoint>> = active_logs.into_iter().collect();
     for poll in heads.keys() {
         polls.entry(poll.clone()).or_default();
@@ -111,8 +99,6 @@ fn save_all(
             }
         }
     });
-
-    polls
 }
 
 /// Updates a poll's file. The database is not queried if the file already contains `head`.

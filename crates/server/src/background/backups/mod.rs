@@ -9,7 +9,7 @@ pub mod room;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-pub(crate) use checkpoints::{SavedHeads, save_checkpoints, save_checkpoints_once};
+pub(crate) use checkpoints::{SavedHeads, save_all, save_checkpoints};
 use tempfile::NamedTempFile;
 use yepiao_flows::accounts::audit;
 use yepiao_store::ids::PollId;
@@ -159,19 +159,13 @@ impl BackupFolder {
 
     /// Records that a backup made at this time has been copied off the computer.
     pub fn save_copy_time(&self, time: Timestamp) -> io::Result<()> {
-        write_atomically(
-            &self.0,
-            &self.0.join(COPY_TIME_FILE),
-            time.as_millis().to_string().as_bytes(),
-        )
+        let millis = time.as_millis().to_string();
+        write_atomically(&self.0, &self.0.join(COPY_TIME_FILE), millis.as_bytes())
     }
 
     pub(crate) fn read_copy_time(&self) -> Option<Timestamp> {
-        std::fs::read_to_string(self.0.join(COPY_TIME_FILE))
-            .ok()?
-            .parse()
-            .ok()
-            .map(Timestamp::from_millis)
+        let millis = std::fs::read_to_string(self.0.join(COPY_TIME_FILE)).ok()?;
+        millis.parse().ok().map(Timestamp::from_millis)
     }
 
     pub fn checkpoint_folder(&self) -> PathBuf {

@@ -9,7 +9,7 @@ use yepiao_store::base::budget_limit::SERVICE_SCOPE;
 use yepiao_store::{Connection, StoreError};
 
 use crate::background::checks::finding::Subject;
-use crate::background::checks::{Finding, Setup, Topic};
+use crate::background::checks::{CHECK_DATABASE_RUNS, Finding, Setup, Topic};
 
 /// Maximum number of shortages that one finding names.
 const MAX_LISTED_SHORTAGES: usize = 5;
@@ -29,9 +29,7 @@ const RAISE_SMS_LIMIT_ADVICE: Text = [
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
-    list_findings(conn, setup).unwrap_or_else(|error| {
-        vec![SMS.failed(&error, ["请检查数据库是否在运行", "check that the database is running"])]
-    })
+    list_findings(conn, setup).unwrap_or_else(|error| vec![SMS.failed(&error, CHECK_DATABASE_RUNS)])
 }
 
 fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding>, StoreError> {

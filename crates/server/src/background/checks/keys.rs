@@ -4,7 +4,7 @@ use yepiao_flows::upkeep::keys::{self, KeyFault};
 use yepiao_store::Connection;
 
 use crate::background::checks::finding::Subject;
-use crate::background::checks::{Finding, Setup, Topic};
+use crate::background::checks::{CHECK_DATABASE_RUNS, Finding, Setup, Topic};
 
 const SUBJECT: Subject<'static> = Subject(Topic::Secrets, ["密钥", "secrets"]);
 
@@ -15,14 +15,7 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let find_faults = if setup.is_running { keys::list_known_faults } else { keys::search_faults };
     match find_faults(conn, keyed.vault) {
         Ok(faults) => faults.iter().map(describe).collect(),
-        Err(error) => {
-            vec![
-                SUBJECT.failed(
-                    &error,
-                    ["请检查数据库是否在运行", "check that the database is running"],
-                ),
-            ]
-        }
+        Err(error) => vec![SUBJECT.failed(&error, CHECK_DATABASE_RUNS)],
     }
 }
 

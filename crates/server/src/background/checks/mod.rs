@@ -12,10 +12,8 @@ mod certificate;
 mod database;
 mod desktop;
 mod finding;
-mod holiday_gaps;
 mod installation;
 mod keys;
-pub(crate) mod report_cache;
 mod running;
 mod slips;
 mod sms;
@@ -27,9 +25,8 @@ use std::path::Path;
 
 pub use finding::{Finding, Level, Topic};
 pub use installation::describe_administration;
-pub use report_cache::Report;
-pub use running::report;
-pub(crate) use running::run_brief;
+pub use running::{Report, report};
+pub(crate) use running::{ReportCache, run_brief};
 use yepiao_election::language::Text;
 use yepiao_election::rules::HolidayTable;
 use yepiao_flows::base::budgets::Limits;
@@ -45,6 +42,7 @@ use crate::{BackupFolder, Site, StampAuthority};
 
 /// The advice for a setting that cannot be used.
 const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
+const CHECK_DATABASE_RUNS: Text = ["请检查数据库是否在运行", "check that the database is running"];
 
 /// The settings of the service that is checked. An `Err` says why a setting cannot be used.
 pub struct Setup<'s> {
@@ -69,7 +67,7 @@ pub struct Setup<'s> {
     pub backup_folder: Option<&'s BackupFolder>,
     pub holidays: Result<Option<&'s HolidayTable>, String>,
     /// A running service's cached result of its last scan of all polls.
-    pub holiday_gaps: Option<&'s holiday_gaps::HolidayGaps>,
+    pub holiday_gaps: Option<&'s running::HolidayGaps>,
     pub secrets: Result<KeyedSetup<'s>, String>,
 }
 
@@ -91,14 +89,10 @@ pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) 
     findings.extend(check_proxies(setup));
     findings.push(certificate::check(setup));
 
-    findings.extend(check_disk(
-        ["数据库的磁盘", "disk of the database"],
-        DiskSpace::for_database(setup.database_url),
-    ));
-    findings.extend(check_disk(
-        ["临时文件的磁盘", "disk of temporary files"],
-        DiskSpace::for_temp_files(),
-    ));
+    let database_disk = DiskSpace::for_database(setup.database_url);
+    findings.extend(check_disk(["数据库的磁盘", "disk of the database"], database_disk));
+    let temporary_disk = DiskSpace::for_temp_files();
+    findings.extend(check_disk(["临时文件的磁盘", "disk of temporary files"], temporary_disk));
     let backup_disk = setup.backup_folder.and_then(|folder| DiskSpace::for_folder(folder.path()));
     findings.extend(check_disk(["备份的磁盘", "disk of backups"], backup_disk));
 
@@ -171,22 +165,14 @@ fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
 
     let level = match disk.free_space_level() {
         FreeSpace::Enough => {
-            return Some(
-                subject
-                    .good([free, format!("{free_mib} MiB free")])
-                    .in_english(format!("The disk has {free_mib} MiB free")),
-            );
+            let finding = subject.good([free, format!("{free_mib} MiB free")]);
+            return Some(finding.in_english(format!("The disk has {free_mib} MiB free")));
         }
         FreeSpace::Low => Level::Note,
         FreeSpace::Full => Level::Bad,
     };
-    Some(
-        subject
-            .finding(
-                level,
-                [format!("{free}；"), format!("{free_mib} MiB free; ")],
-                [format!("请腾出空间：{folder}"), format!("free up space in {folder}")],
-            )
-            .in_english(format!("The disk has only {free_mib} MiB free")),
-    )
+    let state = [format!("{free}；"), format!("{free_mib} MiB free; ")];
+    let advice = [format!("请腾出空间：{folder}"), format!("free up space in {folder}")];
+    let finding = subject.finding(level, state, advice);
+    Some(finding.in_english(format!("The disk has only {free_mib} MiB free")))
 }

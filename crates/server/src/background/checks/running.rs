@@ -1,18 +1,53 @@
 //! Runs the health checks inside a running service, and caches the result.
 
-use std::sync::PoisonError;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use yepiao_flows::base::clock::Tolerance;
-use yepiao_store::{self as store, Connection, TimeDelta, Timestamp};
+use yepiao_flows::voting::convening::polls::MissingHolidays;
+use yepiao_store::ids::PollId;
+use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
 
-use crate::background::checks::report_cache::Report;
 use crate::background::checks::{Finding, KeyedSetup, Setup, desktop, run_all};
 use crate::state::service::Service;
 
 /// How long a report is cached. The checks are slow because they make network requests.
 const MAX_REPORT_AGE: TimeDelta = TimeDelta::minutes(5);
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The findings of one run.
+#[derive(Debug, Clone)]
+pub struct Report {
+    pub checked_at: Timestamp,
+    pub findings: Vec<Finding>,
+}
+
+#[derive(Default)]
+pub(crate) struct ReportCache {
+    /// Locked while the checks run, so that they never run twice at once.
+    latest: Mutex<Option<Report>>,
+    holiday_gaps: HolidayGaps,
+}
+
+/// The time of the last full scan, and the ids of the polls that were missing a holiday calendar.
+#[derive(Debug, Default)]
+pub struct HolidayGaps(Mutex<Option<(Timestamp, Vec<PollId>)>>);
+
+impl HolidayGaps {
+    /// The polls to check again, or `None` if it is time to check all polls.
+    pub(super) fn recall(&self, now: Timestamp) -> Option<Vec<PollId>> {
+        let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known
+            .as_ref()
+            .filter(|(at, _)| (TimeDelta::ZERO..TimeDelta::hours(1)).contains(&(now - *at)))
+            .map(|(_, ids)| ids.clone())
+    }
+
+    pub(super) fn remember(&self, now: Timestamp, polls: &[MissingHolidays]) {
+        let ids = polls.iter().map(|missing| missing.poll.clone()).collect();
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some((now, ids));
+    }
+}
 
 /// Returns a recent report, or a new one if `force_refresh` is set. This can block for seconds.
 pub fn report(service: &Service, force_refresh: bool) -> Report {
@@ -36,12 +71,6 @@ pub(crate) fn run_brief(service: &Service) -> Vec<Finding> {
 }
 
 fn run(service: &Service, now: Timestamp, is_brief: bool) -> Vec<Finding> {
-    let findings = run_server_checks(service, now, is_brief);
-
-    if service.is_desktop() { desktop::adapt(findings, service) } else { findings }
-}
-
-fn run_server_checks(service: &Service, now: Timestamp, is_brief: bool) -> Vec<Finding> {
     let setup = Setup {
         now,
         clock_tolerance: (!service.clock().is_movable())
@@ -69,14 +98,16 @@ fn run_server_checks(service: &Service, now: Timestamp, is_brief: bool) -> Vec<F
         }),
     };
 
+    let findings = run_all(&setup, connect(service.database_url()));
+    if service.is_desktop() { desktop::adapt(findings, service) } else { findings }
+}
+
+/// Opens a separate connection, so that the pool stays free for voters.
+fn connect(url: &str) -> Result<(Connection, Link), String> {
     // Check for a missing SQLite file first, because connecting would create an empty database.
-    if let Some(path) = store::sqlite_path(service.database_url())
-        .filter(|path| store::is_sqlite_file_missing(path))
-    {
-        return run_all(&setup, Err(format!("{path} 不见了 (the file is gone)")));
+    if let Some(path) = store::sqlite_path(url).filter(|path| store::is_sqlite_file_missing(path)) {
+        return Err(format!("{path} 不见了 (the file is gone)"));
     }
 
-    // Use a separate connection, so that the pool stays free for voters.
-    let database = Connection::open_with_timeout(service.database_url(), Some(STATEMENT_TIMEOUT));
-    run_all(&setup, database.map_err(|error| error.to_string()))
+    Connection::open_with_timeout(url, Some(STATEMENT_TIMEOUT)).map_err(|error| error.to_string())
 }

@@ -11,7 +11,7 @@ use yepiao_store::{Connection, TimeDelta};
 use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
-use crate::{Provider, SmsFinding, SmsLevel, SmsSender, Way};
+use crate::{Provider, SmsFinding, SmsSender, Way};
 
 /// A message that has been due for this long counts as stuck.
 const OVERDUE: TimeDelta = TimeDelta::minutes(10);
@@ -88,8 +88,8 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
 /// Checks the settings of a built-in provider, and asks it about the account if that is allowed.
 fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
     let describe_setting = |finding: SmsFinding| match finding.level {
-        SmsLevel::Bad | SmsLevel::Note => describe(SUBJECT, finding),
-        SmsLevel::Good => {
+        Level::Bad | Level::Note => describe(SUBJECT, finding),
+        Level::Good => {
             let [_, route] = &finding.words;
             let sentence = format!("Messages are sent {route}");
             describe(SUBJECT, finding).in_english(sentence)
@@ -114,11 +114,6 @@ fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
 }
 
 fn describe(subject: Subject<'_>, SmsFinding { level, words: [zh, en] }: SmsFinding) -> Finding {
-    let level = match level {
-        SmsLevel::Good => Level::Good,
-        SmsLevel::Note => Level::Note,
-        SmsLevel::Bad => Level::Bad,
-    };
     subject.explained(level, [&zh, &en])
 }
 
@@ -131,15 +126,12 @@ pub(super) fn check_sending(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Fin
 fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding>, Error> {
     let sender = setup.secrets.as_ref().ok().and_then(|keyed| keyed.sms.as_ref().ok());
     let console = sender.and_then(|sender| sender.provider().console());
-    let explain = |subject: Subject<'_>, level, [zh, en]: Text<String>| match console {
-        Some(console) => subject.explained(
-            level,
-            [
-                &format!("{zh}。短信公司的网站是 {console}"),
-                &format!("{en}. The website is {console}"),
-            ],
-        ),
-        None => subject.explained(level, [&zh, &en]),
+    let explain = |subject: Subject<'_>, level, [mut zh, mut en]: Text<String>| {
+        if let Some(console) = console {
+            zh.push_str(&format!("。短信公司的网站是 {console}"));
+            en.push_str(&format!(". The website is {console}"));
+        }
+        subject.explained(level, [&zh, &en])
     };
 
     let health = sms_health::read(conn, setup.now)?;
@@ -149,11 +141,8 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
         .map(|hold| explain(HOLDS, Level::Bad, sms_holds::describe(hold)))
         .collect();
     for trouble in health.list_problems() {
-        findings.push(explain(
-            RECENT,
-            if trouble.is_outage { Level::Bad } else { Level::Note },
-            trouble.describe(),
-        ));
+        let level = if trouble.is_outage { Level::Bad } else { Level::Note };
+        findings.push(explain(RECENT, level, trouble.describe()));
     }
 
     if let Some(accepted_at) = health.last_accepted_at().filter(|_| findings.is_empty()) {

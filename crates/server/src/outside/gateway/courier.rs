@@ -5,7 +5,7 @@
 //! connection. Notices may use only part of the capacity, so they never delay a one-time code. A
 //! second thread polls the provider for delivery reports and the SMS signature's status.
 
-use std::sync::{Arc, Condvar, Mutex, PoisonError};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::thread::{JoinHandle, Scope, ScopedJoinHandle};
 use std::time::{Duration, Instant};
 
@@ -38,44 +38,33 @@ const REPORT_CLEANUP_INTERVAL: Duration = Duration::from_secs(60);
 /// Delay before the next attempt after an error.
 const RETRY_DELAY: Duration = Duration::from_secs(10);
 
-/// Tells the threads to stop.
-#[derive(Default)]
-struct StopSignal {
-    is_stopped: Mutex<bool>,
-    condvar: Condvar,
-}
+/// Tells a thread to stop, when its sender is dropped.
+struct StopSignal(Receiver<()>);
 
 impl StopSignal {
     /// Waits for `timeout` or until the service stops. Returns `true` if the service is stopping.
     fn wait(&self, timeout: Duration) -> bool {
-        let stopped = self.is_stopped.lock().unwrap_or_else(PoisonError::into_inner);
-        let result = self.condvar.wait_timeout_while(stopped, timeout, |stopped| !*stopped);
-        *result.unwrap_or_else(PoisonError::into_inner).0
-    }
-
-    fn stop(&self) {
-        *self.is_stopped.lock().unwrap_or_else(PoisonError::into_inner) = true;
-        self.condvar.notify_all();
+        self.0.recv_timeout(timeout) == Err(RecvTimeoutError::Disconnected)
     }
 }
 
 /// The threads that send messages.
 pub(crate) struct SenderThreads {
-    stop_signal: Arc<StopSignal>,
+    stop_senders: Vec<Sender<()>>,
     threads: Vec<JoinHandle<()>>,
 }
 
 impl SenderThreads {
     pub(crate) fn start(service: &web::Data<Service>) -> std::io::Result<Self> {
-        let mut senders = Self { stop_signal: Arc::default(), threads: Vec::new() };
+        let mut senders = Self { stop_senders: Vec::new(), threads: Vec::new() };
         let jobs: [fn(&Service, &StopSignal); 2] = [run_sender, run_report_puller];
         for job in jobs {
             let service = service.clone();
-            let stop = senders.stop_signal.clone();
-            let thread = std::thread::Builder::new()
-                .name("courier".into())
-                .spawn(move || job(&service, &stop));
-            match thread {
+            let (stop_sender, stop) = mpsc::channel();
+            senders.stop_senders.push(stop_sender);
+
+            let builder = std::thread::Builder::new().name("courier".into());
+            match builder.spawn(move || job(&service, &StopSignal(stop))) {
                 Ok(thread) => senders.threads.push(thread),
                 Err(error) => {
                     senders.stop();
@@ -88,7 +77,7 @@ impl SenderThreads {
 
     /// Stops the threads once the running calls have ended and are recorded.
     pub(crate) fn stop(self) {
-        self.stop_signal.stop();
+        drop(self.stop_senders);
         for thread in self.threads {
             if thread.join().is_err() {
                 tracing::error!("an SMS sender thread failed");

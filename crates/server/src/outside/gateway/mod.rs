@@ -41,7 +41,7 @@ pub use http::configure_tls;
 pub use outbox::{Outbox, TestMessage};
 use provider::ProviderGateway;
 pub(crate) use provider::SmsFinding;
-pub use provider::{Provider, ProviderSettings, SmsLevel};
+pub use provider::{Provider, ProviderSettings};
 pub use stamp_authority::StampAuthority;
 use ureq::tls::RootCerts;
 use webhook::Webhook;
@@ -54,7 +54,6 @@ use yepiao_flows::owners::messages::Coverage;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
 use yepiao_flows::owners::sms_health::Outage;
 use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
 use crate::state::keys::Keys;
@@ -91,7 +90,7 @@ impl Sms {
 
     /// Checks these settings with the given keys. Returns how messages would be sent.
     pub fn check(&self, keys: &Keys, public_url: &str) -> Result<Way, StartFault> {
-        Ok(SmsSender::new(self, &keys.parse()?, public_url)?.mode)
+        Ok(SmsSender::open(self, keys, public_url)?.mode)
     }
 }
 
@@ -329,7 +328,3 @@ impl SmsSender {
         Some((text.name, values, rendered))
     }
 }
-
-/// A text that is erased from memory after use, because it contains a phone number and perhaps a
-/// code.
-type SecretBytes = Zeroizing<Vec<u8>>;

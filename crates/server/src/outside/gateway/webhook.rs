@@ -26,8 +26,9 @@ use ureq::Agent;
 use ureq::http::{HeaderMap, StatusCode};
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
 use yepiao_store::TimeDelta;
+use zeroize::Zeroizing;
 
-use crate::outside::gateway::{Gateway, GatewayMessage, SecretBytes, SmsError, Values, http};
+use crate::outside::gateway::{Gateway, GatewayMessage, SmsError, Values, http};
 use crate::outside::signature::{
     KEY_HEADER, SIGNATURE_HEADER, SignatureKeys, SignatureSubject, TIMESTAMP_HEADER,
 };
@@ -79,7 +80,7 @@ impl Gateway for Webhook {
     fn send(&self, message: &GatewayMessage<'_>) -> SendResult {
         let GatewayMessage { id, template, phone, values, text, now } = *message;
         let Ok(body) =
-            serde_json::to_vec(&Body { id, template, phone, values, text }).map(SecretBytes::new)
+            serde_json::to_vec(&Body { id, template, phone, values, text }).map(Zeroizing::new)
         else {
             return SendOutcome::Refused.into();
         };

@@ -23,7 +23,7 @@ use yepiao_store::{Connection, Pool, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::background::backups::BackupFolder;
-use crate::background::checks::report_cache::ReportCache;
+use crate::background::checks::ReportCache;
 use crate::background::on_demand::OnDemandJobs;
 use crate::http::call::ReservationQueue;
 use crate::http::cors::AllowedOrigins;

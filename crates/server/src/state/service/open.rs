@@ -14,7 +14,7 @@ use yepiao_flows::upkeep::clock_check;
 use yepiao_flows::voting::convening::log::continuity::{Replication, WrittenHeads};
 use yepiao_store::{self as store, Connection, Pool};
 
-use crate::background::checks::report_cache::ReportCache;
+use crate::background::checks::ReportCache;
 use crate::background::on_demand::OnDemandJobs;
 use crate::background::schedule;
 use crate::http::call::ReservationQueue;

@@ -32,13 +32,8 @@ pub(super) struct Aliyun {
 /// Builds the sorted query string, which is used both for signing and in the request.
 fn canonical_query(fields: &[(&str, &str)]) -> Zeroizing<String> {
     let fields: BTreeMap<&str, &str> = fields.iter().copied().collect();
-    Zeroizing::new(
-        fields
-            .into_iter()
-            .map(|(name, value)| format!("{name}={}", percent_encode(value)))
-            .collect::<Vec<_>>()
-            .join("&"),
-    )
+    let pairs = fields.into_iter().map(|(name, value)| format!("{name}={}", percent_encode(value)));
+    Zeroizing::new(pairs.collect::<Vec<_>>().join("&"))
 }
 
 /// Returns the `Authorization` header of a request without a body. `headers` are in lower case and
@@ -186,14 +181,13 @@ impl Aliyun {
 
         let reply = self.endpoint.post(&query, &headers, b"")?;
         match text_at(&reply, "/Code") {
-            "OK" => {}
-            "" => return Err(ProviderError::unreadable()),
+            "OK" => Ok(reply),
+            "" => Err(ProviderError::unreadable()),
             code => {
                 let class = classify(code, text_at(&reply, "/Message"), self.is_codes_only);
-                return Err(ProviderError::new(class, code));
+                Err(ProviderError::new(class, code))
             }
         }
-        Ok(reply)
     }
 }
 
@@ -269,10 +263,8 @@ impl ProviderApi for Aliyun {
         template_id: &str,
         now: Timestamp,
     ) -> Result<bool, ProviderError> {
-        Ok(number_at(
-            &self.call("GetSmsTemplate", &[("TemplateCode", template_id)], now)?,
-            "/TemplateStatus",
-        ) == Some(1))
+        let reply = self.call("GetSmsTemplate", &[("TemplateCode", template_id)], now)?;
+        Ok(number_at(&reply, "/TemplateStatus") == Some(1))
     }
 
     fn query_signature_status(

@@ -7,44 +7,38 @@ use yepiao_flows::owners::sms_holds::{self, HoldReason};
 use yepiao_flows::owners::sms_signature::{self, CarrierFault};
 use yepiao_store::Timestamp;
 
+use crate::background::checks::Level;
 use crate::outside::gateway::provider::{
     ErrorClass, Provider, ProviderError, ProviderGateway, RegisteredTemplate, SignatureStatus,
 };
 use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender, Way};
 
-/// The severity of a finding.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SmsLevel {
-    Good,
-    Note,
-    Bad,
-}
-
 /// The result of one check.
 #[derive(Debug, Clone)]
 pub struct SmsFinding {
-    pub level: SmsLevel,
+    pub level: Level,
     /// What was found and what to do, in Chinese and English.
     pub words: Text<String>,
 }
 
 impl SmsFinding {
+    fn new(level: Level, words: Text<impl Into<String>>) -> Self {
+        Self { level, words: words.map(Into::into) }
+    }
+
     /// Builds a finding for a problem with the given templates.
     fn about_templates(names: &[&str], reason: HoldReason) -> Self {
         let titles: Vec<&str> = names.iter().map(|name| template_title(name)).collect();
         let [zh, _] = sms_holds::explain(reason, &titles.join("、"));
         let [_, en] = sms_holds::explain(reason, &names.join(", "));
-        Self { level: SmsLevel::Bad, words: [zh, en] }
+        Self { level: Level::Bad, words: [zh, en] }
     }
 
     /// Reports the carriers with which the signature is not registered. Returns `None` if there are
     /// none.
     pub(crate) fn about_carriers(faults: &[CarrierFault]) -> Option<Self> {
-        let level = if faults.iter().any(CarrierFault::needs_action) {
-            SmsLevel::Bad
-        } else {
-            SmsLevel::Note
-        };
+        let level =
+            if faults.iter().any(CarrierFault::needs_action) { Level::Bad } else { Level::Note };
         Some(Self { level, words: sms_signature::explain(faults)? })
     }
 }
@@ -123,20 +117,14 @@ impl ProviderGateway {
             if status.is_approved {
                 SmsFinding::about_carriers(&status.carrier_faults)
             } else {
-                Some(SmsFinding {
-                    level: SmsLevel::Bad,
-                    words: sms_holds::explain(HoldReason::Signature, ""),
-                })
+                Some(SmsFinding::new(Level::Bad, sms_holds::explain(HoldReason::Signature, "")))
             }
         }));
 
         let mut approved = Vec::new();
         let mut unapproved = Vec::new();
-        for (name, id) in self
-            .templates
-            .iter()
-            .filter_map(|(name, template)| Some((*name, template.id.as_deref()?)))
-        {
+        for (&name, template) in &self.templates {
+            let Some(id) = &template.id else { continue };
             if tolerate_missing(self.api.is_template_approved(id, now), false)? {
                 approved.push(name);
             } else {
@@ -155,25 +143,22 @@ impl ProviderGateway {
                     "the keys work, and {count} templates are approved. The balance is on the provider's website"
                 ),
             ];
-            findings.push(SmsFinding { level: SmsLevel::Good, words });
+            findings.push(SmsFinding::new(Level::Good, words));
         }
 
         // A new account has no template ids yet. Always report something, because an empty result
         // would look like a pass.
         if findings.is_empty() {
-            let (level, words) = if signature.is_some() {
-                (
-                    SmsLevel::Good,
-                    ["密钥可以用，签名已通过审核", "the keys work, and the signature is approved"],
-                )
+            findings.push(if signature.is_some() {
+                let words = ["密钥可以用，签名已通过审核", "the keys work, and the signature is approved"];
+                SmsFinding::new(Level::Good, words)
             } else {
                 let words = [
                     "还没有模板编号，所以没有向短信公司查询。填上编号以后，请再检查一次",
                     "the provider was not asked, because no template has an id. Check again when one has",
                 ];
-                (SmsLevel::Note, words)
-            };
-            findings.push(SmsFinding { level, words: words.map(String::from) });
+                SmsFinding::new(Level::Note, words)
+            });
         }
         Ok(())
     }
@@ -184,17 +169,15 @@ impl SmsSender {
     pub(crate) fn check_settings(&self) -> Vec<SmsFinding> {
         let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
         let [zh, en] = gateway.provider.labels();
-        let mut findings = vec![SmsFinding {
-            level: SmsLevel::Good,
-            words: [format!("通过{zh}发送"), format!("through {en}")],
-        }];
+        let route = [format!("通过{zh}发送"), format!("through {en}")];
+        let mut findings = vec![SmsFinding::new(Level::Good, route)];
 
         if self.is_codes_only() {
             let words = [
                 "只能发验证码：不能用短信发通知单编号、催票，也不能告诉业主“已收到您的选票”。要发这些短信，请改用单位的短信账号",
                 "only codes can be sent: no slip by SMS, no reminder, and no message that a ballot was received. Those need an organisation's SMS account",
             ];
-            findings.push(SmsFinding { level: SmsLevel::Note, words: words.map(String::from) });
+            findings.push(SmsFinding::new(Level::Note, words));
         }
         findings
     }
@@ -212,7 +195,7 @@ impl SmsSender {
                     "the template set in the settings no longer exists, so set 4 is used, and its unapproved templates cannot be sent. Register those that yepiao admin sms-templates lists, then set --sms-templates to {set}"
                 ),
             ];
-            findings.push(SmsFinding { level: SmsLevel::Bad, words });
+            findings.push(SmsFinding::new(Level::Bad, words));
         }
 
         let Some(gateway) = self.provider_gateway.as_deref() else { return findings };
@@ -238,7 +221,7 @@ impl SmsSender {
                     refusable.join(", ")
                 ),
             ];
-            findings.push(SmsFinding { level: SmsLevel::Note, words });
+            findings.push(SmsFinding::new(Level::Note, words));
         }
         if !missing.is_empty() {
             findings.push(SmsFinding::about_templates(&missing, HoldReason::NoTemplateId));
@@ -255,7 +238,7 @@ impl SmsSender {
                 "短信认证的账户不能查询。请发一条测试短信",
                 "this kind of account cannot be queried. Send a test message",
             ];
-            return vec![SmsFinding { level: SmsLevel::Note, words: words.map(String::from) }];
+            return vec![SmsFinding::new(Level::Note, words)];
         }
 
         let mut findings = Vec::new();
@@ -271,11 +254,9 @@ impl SmsSender {
                         "these keys lack the permission to ask about signature or templates ({code}). Send a test message, and look at both on the provider's website"
                     ),
                 ];
-                findings.push(SmsFinding { level: SmsLevel::Note, words });
+                findings.push(SmsFinding::new(Level::Note, words));
             }
-            Err(error) => {
-                findings.push(SmsFinding { level: SmsLevel::Bad, words: error.explain() });
-            }
+            Err(error) => findings.push(SmsFinding::new(Level::Bad, error.explain())),
         }
         findings
     }

@@ -12,7 +12,6 @@ mod tencent;
 use std::collections::BTreeMap;
 
 pub(crate) use checks::SmsFinding;
-pub use checks::SmsLevel;
 use ring::{digest, hmac};
 use serde_json::Value;
 pub use settings::{Provider, ProviderSettings};
@@ -151,9 +150,11 @@ trait ProviderApi: Send + Sync {
     /// Returns a signature's status, or `None` if the provider cannot look up signatures by name.
     fn query_signature_status(
         &self,
-        signature: &str,
-        now: Timestamp,
-    ) -> Result<Option<SignatureStatus>, ProviderError>;
+        _signature: &str,
+        _now: Timestamp,
+    ) -> Result<Option<SignatureStatus>, ProviderError> {
+        Ok(None)
+    }
 }
 
 /// The provider's address and the credentials for it.
@@ -177,23 +178,16 @@ impl Endpoint {
         headers: &[(&str, &str)],
         body: &[u8],
     ) -> Result<Value, ProviderError> {
-        let url = Zeroizing::new(format!(
-            "{}/{}{query}",
-            self.origin,
-            if query.is_empty() { "" } else { "?" }
-        ));
-        let request =
-            headers.iter().fold(self.agent.post(url.as_str()), |request, (name, value)| {
-                request.header(*name, *value)
-            });
+        let separator = if query.is_empty() { "" } else { "?" };
+        let url = Zeroizing::new(format!("{}/{separator}{query}", self.origin));
+        let mut request = self.agent.post(url.as_str());
+        for &(name, value) in headers {
+            request = request.header(name, value);
+        }
 
         let reply = request.send(body).and_then(|mut reply| {
-            Ok((
-                reply.status(),
-                Zeroizing::new(
-                    reply.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec()?,
-                ),
-            ))
+            let body = reply.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec()?;
+            Ok((reply.status(), Zeroizing::new(body)))
         });
         let (status, reply) = reply.map_err(|error| {
             let class =

@@ -21,7 +21,8 @@ const DEFAULT_REGION: &str = "ap-guangzhou";
 const SHARED_CODE_TEMPLATE: &str = "code";
 
 /// An SMS provider.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Provider {
     /// The operator's own gateway, if there is one.
     Webhook,
@@ -33,19 +34,12 @@ pub enum Provider {
 
 impl Provider {
     /// The provider's name in `--sms-provider`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Webhook => "webhook",
-            Self::Aliyun => "aliyun",
-            Self::AliyunVerify => "aliyun-verify",
-            Self::Tencent => "tencent",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     pub fn parse(word: &str) -> Option<Self> {
-        [Self::Webhook, Self::Aliyun, Self::AliyunVerify, Self::Tencent]
-            .into_iter()
-            .find(|provider| provider.as_str() == word)
+        word.parse().ok()
     }
 
     /// The product's name in Chinese and English.

@@ -6,8 +6,8 @@ use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
-    Endpoint, ErrorClass, LimitPeriod, ProviderApi, ProviderError, SentMessage, SignatureStatus,
-    Submission, clean_code, format_time, hmac_sha256, list_at, number_at, sha256_hex, text_at,
+    Endpoint, ErrorClass, LimitPeriod, ProviderApi, ProviderError, SentMessage, Submission,
+    clean_code, format_time, hmac_sha256, list_at, number_at, sha256_hex, text_at,
 };
 
 const ALGORITHM: &str = "TC3-HMAC-SHA256";
@@ -141,10 +141,9 @@ impl Tencent {
         let reply =
             reply.get_mut("Response").map(Value::take).ok_or_else(ProviderError::unreadable)?;
         match text_at(&reply, "/Error/Code") {
-            "" => {}
-            code => return Err(ProviderError::new(classify(code), code)),
+            "" => Ok(reply),
+            code => Err(ProviderError::new(classify(code), code)),
         }
-        Ok(reply)
     }
 }
 
@@ -204,20 +203,9 @@ impl ProviderApi for Tencent {
         now: Timestamp,
     ) -> Result<bool, ProviderError> {
         let Ok(number) = template_id.parse::<u64>() else { return Ok(false) };
-        let reply = self.call(
-            "DescribeSmsTemplateList",
-            &json!({ "International": 0, "TemplateIdSet": [number] }),
-            now,
-        )?;
+        let fields = json!({ "International": 0, "TemplateIdSet": [number] });
+        let reply = self.call("DescribeSmsTemplateList", &fields, now)?;
         Ok(number_at(&reply, "/DescribeTemplateStatusSet/0/StatusCode") == Some(0))
-    }
-
-    fn query_signature_status(
-        &self,
-        _: &str,
-        _: Timestamp,
-    ) -> Result<Option<SignatureStatus>, ProviderError> {
-        Ok(None)
     }
 }
 
