@@ -190,14 +190,7 @@ struct ListDisclosureRemark {
 
 impl From<Disclosure> for ListDisclosure {
     fn from(disclosure: Disclosure) -> Self {
-        let Disclosure {
-            electorate,
-            earlier,
-            lines,
-            verdict_as_published,
-            verdict_by_own_lines,
-            ..
-        } = disclosure;
+        let Disclosure { electorate, earlier, lines, .. } = disclosure;
         let to_remark = |Remark { text, is_warning }| ListDisclosureRemark {
             words: text.into(),
             warns: is_warning,
@@ -222,8 +215,8 @@ impl From<Disclosure> for ListDisclosure {
             entered_replaced: lines.entered_replaced,
             from_changed_numbers: lines.from_changed_numbers,
             held_back: lines.held_back,
-            verdict_as_published,
-            verdict_by_own_lines,
+            verdict_as_published: disclosure.verdict_as_published,
+            verdict_by_own_lines: disclosure.verdict_by_own_lines,
             remarks: disclosure.describe().into_iter().map(to_remark).collect(),
         }
     }

@@ -33,27 +33,16 @@ pub struct OwnRequest {
 
 impl From<RequestProgress> for OwnRequest {
     fn from(progress: RequestProgress) -> Self {
-        let RequestProgress {
-            poll,
-            way,
-            state,
-            requested_at,
-            due_at,
-            issued_at,
-            is_voting_over,
-            canvasser,
-            contact,
-        } = progress;
-        let (contact_name, contact_phone) = contact.unzip();
+        let (contact_name, contact_phone) = progress.contact.unzip();
         Self {
-            poll: poll.into(),
-            way,
-            state,
-            since: to_rfc3339(requested_at),
-            due: due_at.map(to_rfc3339),
-            issued_at: issued_at.map(to_rfc3339),
-            voting_over: is_voting_over,
-            canvasser,
+            poll: progress.poll.into(),
+            way: progress.way,
+            state: progress.state,
+            since: to_rfc3339(progress.requested_at),
+            due: progress.due_at.map(to_rfc3339),
+            issued_at: progress.issued_at.map(to_rfc3339),
+            voting_over: progress.is_voting_over,
+            canvasser: progress.canvasser,
             contact_name,
             contact_phone,
         }

@@ -261,17 +261,13 @@ impl VotersQuery {
         let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
-        let after = parse_cursor_key(&after, 0)?;
+        let after_number = parse_cursor_key(&after, 0)?;
 
-        let unit = UnitAddress {
+        let unit = (!self.room.trim().is_empty()).then(|| UnitAddress {
             building: self.building.clone(),
             stair: self.stair.clone(),
             room: self.room.clone(),
-        };
-        Ok(VotersFilter {
-            limit,
-            after_number: after,
-            unit: (!self.room.trim().is_empty()).then_some(unit),
-        })
+        });
+        Ok(VotersFilter { limit, after_number, unit })
     }
 }

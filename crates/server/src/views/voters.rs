@@ -113,18 +113,15 @@ impl From<DeliveryRecord> for DeliveryListItem {
 
 impl From<SlipSummary> for SlipListItem {
     fn from(SlipSummary { number, unit, name, state, records, .. }: SlipSummary) -> Self {
-        let room = unit.to_string();
-        let deliveries = records.into_iter().map(DeliveryListItem::from).collect();
-        let address = unit.clone().into();
         Self {
             number,
+            room: unit.to_string(),
+            address: unit.clone().into(),
             building: unit.building,
             stair: unit.stair,
-            room,
-            address,
             name,
             state,
-            deliveries,
+            deliveries: records.into_iter().map(DeliveryListItem::from).collect(),
         }
     }
 }

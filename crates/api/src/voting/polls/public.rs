@@ -2,12 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
-use yepiao_flows::upkeep::retention;
-use yepiao_flows::voting::balloting::casting::requests;
-use yepiao_flows::voting::balloting::opening::voters;
-use yepiao_flows::voting::balloting::{check_offer, late_owners};
-use yepiao_flows::voting::convening::{log, polls};
-use yepiao_flows::voting::results::repeat;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::polls::PublicPoll;
 use yepiao_server::views::rolls::{
@@ -111,25 +106,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
             poll.strip_candidate_details()?;
         }
 
-        let audience = retention::record::audience(ctx, &poll)?;
-        let public_until =
-            polls::retention_deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until);
-        let losses = log::losses(ctx, &poll.row.id)?;
-        let lost_receipt_count = log::lost_receipts::count(ctx, &poll.row.id)?;
-        let restorations = log::list_restores(ctx, &poll.row.id)?;
-
-        let view =
-            PublicPoll::new(&poll, &community, &losses, lost_receipt_count, audience, public_until)
-                .with_restorations(&restorations);
-        let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
-        let view = view.with_offer(requests::find_offer(ctx, &poll)?);
-        let view =
-            view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
-        let approvals = late_owners::list_disclosures(ctx, &poll)?;
-        let view = view.with_late_owners(approvals.into_iter().map(Into::into).collect());
-        let view = view.with_identity_checks(check_offer::count_checks(ctx, &poll)?);
-        let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
-        let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
+        let view = PublicPoll::load(ctx, &poll, community)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))
     })
 }

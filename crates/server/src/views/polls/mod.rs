@@ -2,7 +2,7 @@
 
 mod public;
 
-pub use public::{LogRestoration, LostEntries, PublicPoll};
+pub use public::PublicPoll;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -388,6 +388,8 @@ impl From<&polls::Poll> for PollSummary {
         let row = &poll.row;
         let course = &poll.course;
         let rules = poll.rules.rules();
+        let public_run_off = poll.run_off.as_ref().filter(|run_off| run_off.is_public);
+        let items = poll.items.iter().enumerate();
 
         let to_meeting = |meeting: polls::Announcement| AnnouncedMeeting {
             package: meeting.package.to_string(),
@@ -414,20 +416,11 @@ impl From<&polls::Poll> for PollSummary {
             text: row.text.clone(),
             revote_of: poll.revote_of().cloned().map(String::from),
             follows: poll.run_off_of().cloned().map(String::from),
-            run_off: poll
-                .run_off
-                .as_ref()
-                .filter(|run_off| run_off.is_public)
-                .map(|run_off| run_off.id.to_string()),
+            run_off: public_run_off.map(|run_off| run_off.id.to_string()),
             scope: convert_all(&poll.scope),
             annexes: convert_all(&poll.annexes),
             offer_seed: poll.offer_seed(),
-            items: poll
-                .items
-                .iter()
-                .enumerate()
-                .map(|(position, item)| item_view(poll, position, item))
-                .collect(),
+            items: items.map(|(position, item)| item_view(poll, position, item)).collect(),
             convener: poll.origin.convener,
             relayed_by: poll.relayed_by(),
             began_from: poll.origin.previous_poll_id.clone().map(String::from),

@@ -2,15 +2,19 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_election::log::loss::Loss;
-use yepiao_flows::upkeep::retention::record::Audience;
-use yepiao_flows::voting::convening::polls;
+use yepiao_flows::upkeep::retention::record::{self, Audience};
+use yepiao_flows::voting::balloting::casting::requests;
+use yepiao_flows::voting::balloting::opening::voters;
+use yepiao_flows::voting::balloting::{check_offer, late_owners};
+use yepiao_flows::voting::convening::{log, polls};
+use yepiao_flows::voting::results::repeat;
+use yepiao_flows::{Context, Result};
 use yepiao_macros::response;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
+use yepiao_store::accounts::community::Community;
 
 use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
+use crate::views::agenda::convert_all;
 use crate::views::polls::PollSummary;
 use crate::views::rolls::LateOwner;
 
@@ -83,7 +87,7 @@ pub struct PublicPoll {
 
 /// A restore of the public log from a backup or standby.
 #[response]
-pub struct LogRestoration {
+struct LogRestoration {
     /// The number of entries in the restored log.
     entries: i64,
     /// The time of the last restored entry. Missing if the restored log was empty.
@@ -103,7 +107,7 @@ enum RecordAccess {
 
 /// Entries that were lost from the public log.
 #[response]
-pub struct LostEntries {
+struct LostEntries {
     /// The zero-based index of the entry that records the loss.
     index: u64,
     /// The number of lost entries.
@@ -113,107 +117,50 @@ pub struct LostEntries {
 }
 
 impl PublicPoll {
-    /// Builds the view from the poll, its community and the entries that were lost from its log.
-    pub fn new(
-        poll: &polls::Poll,
-        community: &yepiao_store::accounts::community::Community,
-        losses: &[(Loss, Option<Timestamp>)],
-        lost_receipts: u64,
-        audience: Audience,
-        public_until: Option<Timestamp>,
-    ) -> Self {
-        let to_lost_entries = |(loss, since): &(Loss, Option<Timestamp>)| LostEntries {
+    pub fn load(ctx: &mut Context<'_>, poll: &polls::Poll, community: Community) -> Result<Self> {
+        let record_access = match record::audience(ctx, poll)? {
+            Audience::Public => RecordAccess::Public,
+            Audience::StaffAndOwners => RecordAccess::Restricted,
+            Audience::Nobody => RecordAccess::Erased,
+        };
+        let deadlines = polls::retention_deadlines(ctx, poll)?;
+
+        let losses = log::losses(ctx, &poll.row.id)?.into_iter().map(|(loss, since)| LostEntries {
             index: loss.index,
             entries: loss.size.saturating_sub(loss.kept),
             since: since.map(to_rfc3339),
-        };
-
-        Self {
-            summary: poll.into(),
-            community_name: community.name.clone(),
-            losses: losses.iter().map(to_lost_entries).collect(),
-            lost_receipts: (lost_receipts > 0).then_some(lost_receipts),
-            restorations: Vec::new(),
-            nomination_ends: None,
-            rehearsal: community.rehearsal_of.is_some(),
-            never_began: false,
-            start_delayed: false,
-            expected_start: None,
-            repeated_by: None,
-            takes_requests: false,
-            slip_by_sms: false,
-            roll_corrected: false,
-            late_owners: Vec::new(),
-            identity_checks: None,
-            changed_phones: None,
-            record_access: match audience {
-                Audience::Public => RecordAccess::Public,
-                Audience::StaffAndOwners => RecordAccess::Restricted,
-                Audience::Nobody => RecordAccess::Erased,
-            },
-            record_public_until: public_until.map(to_rfc3339),
-        }
-    }
-
-    /// Adds the deadline for nominations.
-    pub fn with_nomination_end(self, end: Option<Timestamp>) -> Self {
-        Self { nomination_ends: end.map(to_rfc3339), ..self }
-    }
-
-    pub fn with_offer(
-        self,
-        offer: yepiao_flows::voting::balloting::casting::requests::Offer,
-    ) -> Self {
-        Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
-    }
-
-    /// Sets whether voting is delayed, and whether the voting period ended before it was opened.
-    pub fn with_delay(self, poll: &polls::Poll, now: Timestamp) -> Self {
-        let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
-        Self {
-            never_began: poll.has_lapsed(now),
-            start_delayed: poll.is_start_delayed(now),
-            expected_start,
-            ..self
-        }
-    }
-
-    pub fn with_repeat(self, repeated_by: Option<PollId>) -> Self {
-        Self { repeated_by: repeated_by.map(String::from), ..self }
-    }
-
-    /// Sets whether the roll has public corrections.
-    pub fn with_roll_corrected(self, roll_corrected: bool) -> Self {
-        Self { roll_corrected, ..self }
-    }
-
-    /// Sets the number of in-person checks made in advance.
-    #[must_use]
-    pub fn with_identity_checks(self, identity_checks: Option<i64>) -> Self {
-        Self { identity_checks, ..self }
-    }
-
-    /// Adds the owners who were approved after the announcement.
-    #[must_use]
-    pub fn with_late_owners(self, late_owners: Vec<LateOwner>) -> Self {
-        Self { late_owners, ..self }
-    }
-
-    /// Sets how many voters on the locked roll have a phone number that staff had changed.
-    pub fn with_changed_phones(self, count: i64) -> Self {
-        Self { changed_phones: (count > 0).then_some(count), ..self }
-    }
-
-    /// Adds one entry for each time that the poll's log was restored from a backup or a standby.
-    pub fn with_restorations(
-        self,
-        rows: &[yepiao_store::voting::restoration::RestoredLog],
-    ) -> Self {
-        let restorations = rows.iter().map(|row| LogRestoration {
+        });
+        let lost_receipts = log::lost_receipts::count(ctx, &poll.row.id)?;
+        let restores = log::list_restores(ctx, &poll.row.id)?;
+        let restorations = restores.iter().map(|row| LogRestoration {
             entries: row.kept,
             since: row.kept_until.map(to_rfc3339),
             resumed_at: row.confirmed_at.map(to_rfc3339),
         });
-        Self { restorations: restorations.collect(), ..self }
+
+        let offer = requests::find_offer(ctx, poll)?;
+        let changed_phones = voters::count_changed_phones(ctx, &poll.row.id)?;
+
+        Ok(Self {
+            summary: poll.into(),
+            community_name: community.name,
+            rehearsal: community.rehearsal_of.is_some(),
+            never_began: poll.has_lapsed(ctx.now),
+            start_delayed: poll.is_start_delayed(ctx.now),
+            expected_start: poll.find_expected_start(ctx.now).map(|day| day.to_string()),
+            repeated_by: repeat::find_public_repeat(ctx, poll)?.map(String::from),
+            roll_corrected: polls::has_public_corrections(ctx, poll)?,
+            late_owners: convert_all(late_owners::list_disclosures(ctx, poll)?),
+            identity_checks: check_offer::count_checks(ctx, poll)?,
+            changed_phones: (changed_phones > 0).then_some(changed_phones),
+            losses: losses.collect(),
+            lost_receipts: (lost_receipts > 0).then_some(lost_receipts),
+            record_access,
+            record_public_until: deadlines.map(|deadlines| to_rfc3339(deadlines.record_until)),
+            restorations: restorations.collect(),
+            nomination_ends: polls::find_nomination_end(ctx, poll)?.map(to_rfc3339),
+            takes_requests: offer.takes_requests,
+            slip_by_sms: offer.has_slip_by_sms,
+        })
     }
 }
