@@ -76,23 +76,15 @@ fn write_cell(
         Cell::Area(hundredths) | Cell::Money(hundredths) => {
             // Parsed from a decimal string, to avoid rounding errors.
             let text = format!("{}.{:02}", hundredths.div_euclid(100), hundredths.rem_euclid(100));
-            sheet.write_number_with_format(
-                row,
-                column,
-                text.parse::<f64>().unwrap_or_default(),
-                &formats.area,
-            )?;
+            let number = text.parse::<f64>().unwrap_or_default();
+            sheet.write_number_with_format(row, column, number, &formats.area)?;
             return Ok(display_width(&text).saturating_add(2));
         }
         Cell::Time(at) => {
             let seconds =
                 at.as_seconds().saturating_add(i64::from(utc_offset_minutes).saturating_mul(60));
-            sheet.write_datetime_with_format(
-                row,
-                column,
-                ExcelDateTime::from_timestamp(seconds)?,
-                &formats.time,
-            )?;
+            let time = ExcelDateTime::from_timestamp(seconds)?;
+            sheet.write_datetime_with_format(row, column, time, &formats.time)?;
             return Ok(16);
         }
     };

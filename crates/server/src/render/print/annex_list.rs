@@ -5,7 +5,7 @@ use maud::{Html, html};
 use yepiao_flows::voting::convening::annexes::{self as files, PlacedAnnex};
 use yepiao_flows::voting::convening::polls::Poll;
 
-use crate::render::print::frame::{Frame, Sheet};
+use crate::render::print::frame::Frame;
 use crate::render::print::{Document, QrLink, annexes, shorten_digest};
 
 /// The sentence that says where printed copies of the attachments are. Empty if the poll has no
@@ -55,15 +55,14 @@ pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Html {
         }
     };
 
-    frame.render(&Sheet { class: "annex", title: "附件目录", body, ..Sheet::default() })
+    frame.render_plain("annex", "附件目录", body)
 }
 
 /// Renders the list as a standalone document.
 pub fn to_document(frame: &Frame, poll: &Poll, origin: &str) -> Document {
     let qr =
         QrLink { link: format!("{origin}/p/{}#/items", poll.row.id), caption: "扫码看全文" };
-    Document::new(
-        &frame.letterhead,
+    frame.to_document(
         "附件目录",
         &[annexes::STYLE],
         render(&frame.clone().with_qr(qr), poll, origin),

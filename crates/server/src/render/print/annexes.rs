@@ -2,6 +2,7 @@
 //! candidates.
 
 use std::collections::BTreeMap;
+use std::fmt::Display;
 
 use maud::{Html, html};
 use yepiao_assembly::list::table::label_unit;
@@ -12,7 +13,7 @@ use yepiao_election::roll::{MaskedUnit, MaskedVoter, UnitUse};
 use yepiao_election::weight::{SquareMetres, sum_parts};
 
 use crate::render::print::frame::{Frame, Sheet};
-use crate::render::print::shorten_digest;
+use crate::render::print::{render_table, shorten_digest};
 
 pub(super) const STYLE: &str = include_str!("styles/annexes.css");
 
@@ -36,7 +37,7 @@ const CHECK_PARTICIPATION: &str =
 /// URL.
 pub type PhotoUrls = BTreeMap<String, String>;
 
-pub(super) fn describe_digest(name: &str, digest: &str) -> String {
+pub(super) fn describe_digest(name: &str, digest: impl Display) -> String {
     format!("{name}校验码 {}", shorten_digest(digest))
 }
 
@@ -64,22 +65,12 @@ pub(super) fn render_label(label: &str) -> Html {
 /// A row of the roll, with a home and its owner's masked name.
 type HomeRow<'r> = (&'r MaskedUnit, &'r str);
 
-fn list_homes(voters: &[MaskedVoter]) -> Vec<HomeRow<'_>> {
-    select_homes(voters, |_| true)
-}
-
-fn list_homes_in<'r>(voters: &'r [MaskedVoter], building: &str) -> Vec<HomeRow<'r>> {
-    select_homes(voters, |unit| unit.address.building == building)
-}
-
-fn select_homes(
-    voters: &[MaskedVoter],
-    is_wanted: impl Fn(&MaskedUnit) -> bool,
-) -> Vec<HomeRow<'_>> {
+/// Lists the homes in the order of their addresses, either all or those of one building.
+fn list_homes<'r>(voters: &'r [MaskedVoter], building: Option<&str>) -> Vec<HomeRow<'r>> {
     let mut homes: Vec<HomeRow<'_>> = voters
         .iter()
         .flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.name.as_str())))
-        .filter(|(unit, _)| is_wanted(unit))
+        .filter(|(unit, _)| building.is_none_or(|building| unit.address.building == building))
         .collect();
     homes.sort_by_cached_key(|(unit, _)| unit.address.sort_key());
     homes
@@ -92,33 +83,19 @@ pub(crate) fn render_roll(
     digest: Digest,
     scope: &[Part],
 ) -> Html {
-    let homes = list_homes(voters);
+    let homes = list_homes(voters, None);
     let buildings = homes.chunk_by(|(a, _), (b, _)| a.address.building == b.address.building);
     let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) =
         buildings.partition(|homes| homes.len() >= MIN_HOMES_FOR_OWN_PAGE);
-    let other_homes = small.concat();
-
     let totals_text = describe_roll_totals(voters, scope);
 
     html! {
         @for homes in &large {
-            (render_building(
-                frame,
-                &homes.first().map_or_default(
-                    |(unit, _)| building_label(&unit.address.building)
-                ),
-                homes,
-                &totals_text,
-                digest
-            ))
+            @let label = homes.first().map_or_default(|(unit, _)| building_label(&unit.address.building));
+            (render_building(frame, &label, homes, &totals_text, digest))
         }
-        (render_building(
-            frame,
-            if large.is_empty() { "" } else { "其他楼栋" },
-            &other_homes,
-            &totals_text,
-            digest
-        ))
+        @let label = if large.is_empty() { "" } else { "其他楼栋" };
+        (render_building(frame, label, &small.concat(), &totals_text, digest))
     }
 }
 
@@ -131,7 +108,7 @@ fn describe_roll_totals(voters: &[MaskedVoter], scope: &[Part]) -> String {
 /// Renders the participation list in the order of the addresses.
 pub(super) fn render_participants(frame: &Frame, voters: &[MaskedVoter]) -> Html {
     let totals_text = format!("共 {} 位业主参加。", voters.len());
-    render_participant_pages(frame, "参加名单", &list_homes(voters), &totals_text)
+    render_participant_pages(frame, "参加名单", &list_homes(voters, None), &totals_text)
 }
 
 /// Renders one building's part of the participation list. If nobody there took part, it says so.
@@ -140,14 +117,14 @@ pub(super) fn render_participants_in(
     voters: &[MaskedVoter],
     building: &str,
 ) -> Html {
-    let homes = list_homes_in(voters, building);
+    let homes = list_homes(voters, Some(building));
     let title = format!("参加名单　{}", building_label(building));
     let totals_text =
         format!("共 {} 位业主参加，本楼有 {} 套房屋在名单上。", voters.len(), homes.len());
 
     if homes.is_empty() {
         let body = html! { p { (CHECK_PARTICIPATION) } p { (totals_text) } };
-        return frame.render(&Sheet { class: "annex", title: &title, body, ..Sheet::default() });
+        return frame.render_plain("annex", &title, body);
     }
     render_participant_pages(frame, &title, &homes, &totals_text)
 }
@@ -165,11 +142,9 @@ fn render_participant_pages(
         let body = html! {
             p { (CHECK_PARTICIPATION) }
             p { (totals_text) "本表分 " (count) " 张，这是第 " (number) " 张。" }
-            div.homes {
-                @for column in page.chunks(page.len().div_ceil(2).max(1)) { (render_homes(column)) }
-            }
+            (render_two_tables(page, render_homes))
         };
-        frame.render(&Sheet { class: "annex tables", title, body, ..Sheet::default() })
+        frame.render_plain("annex tables", title, body)
     };
 
     html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
@@ -183,7 +158,7 @@ pub(super) fn render_roll_of(
     scope: &[Part],
     building: &str,
 ) -> Html {
-    let homes = list_homes_in(voters, building);
+    let homes = list_homes(voters, Some(building));
     let totals_text = describe_roll_totals(voters, scope);
     render_building(frame, &building_label(building), &homes, &totals_text, digest)
 }
@@ -204,6 +179,7 @@ fn render_building(
     let count = pages.len();
     let area = sum_parts(homes.iter().filter(|(unit, _)| unit.counts).map(|(unit, _)| unit.area));
     let title = format!("业主名册　{building}");
+    let title = title.trim_end();
 
     let render_page = |number: usize, page: &[HomeRow<'_>]| {
         let body = html! {
@@ -217,18 +193,10 @@ fn render_building(
                     "本表 " (homes.len()) " 行，计入 " (SquareMetres(area)) " ㎡。"
                 }
             }
-            div.homes {
-                @for column in page.chunks(page.len().div_ceil(2).max(1)) { (render_homes(column)) }
-            }
+            (render_two_tables(page, render_homes))
         };
-        let imprint = vec![describe_digest("名册", &digest.to_string())];
-        frame.render(&Sheet {
-            class: "annex tables",
-            title: title.trim_end(),
-            body,
-            imprint,
-            ..Sheet::default()
-        })
+        let imprint = vec![describe_digest("名册", digest)];
+        frame.render(&Sheet { class: "annex tables", title, body, imprint, ..Sheet::default() })
     };
 
     html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
@@ -244,27 +212,24 @@ pub(super) const fn unit_use_label(purpose: UnitUse) -> &'static str {
     }
 }
 
+/// Divides a page's rows between two tables that stand side by side.
+pub(super) fn render_two_tables<T>(rows: &[T], render: impl Fn(&[T]) -> Html) -> Html {
+    html! { div.homes { @for half in rows.chunks(rows.len().div_ceil(2).max(1)) { (render(half)) } } }
+}
+
 fn render_homes(homes: &[HomeRow<'_>]) -> Html {
-    html! {
-        table {
-            thead { tr { th { "房号" } th { "业主" } th { "面积㎡" } } }
-            tbody {
-                @for (unit, name) in homes {
-                    tr {
-                        td {
-                            (label_unit(&unit.address)) small {
-                                (unit_use_label(unit.purpose)) @if !unit.counts { " 不计入" }
-                            }
-                        }
-                        td class=[
-                            (name.chars().count() > LARGE_FONT_MAX_NAME_LEN).then_some("long")
-                        ] { (name) }
-                        td.n { (SquareMetres(unit.area)) }
-                    }
-                }
+    let rows = homes.iter().map(|(unit, name)| {
+        let is_long = name.chars().count() > LARGE_FONT_MAX_NAME_LEN;
+        html! {
+            td {
+                (label_unit(&unit.address))
+                small { (unit_use_label(unit.purpose)) @if !unit.counts { " 不计入" } }
             }
+            td class=[is_long.then_some("long")] { (name) }
+            td.n { (SquareMetres(unit.area)) }
         }
-    }
+    });
+    render_table(&["房号", "业主", "面积㎡"], rows)
 }
 
 /// Renders the full texts, each below its title. Renders nothing if there are none.
@@ -279,7 +244,7 @@ pub(crate) fn render_texts(frame: &Frame, title: &str, texts: &[(String, String)
             p.full { @if text.is_empty() { "（没有另附文字）" } @else { (text) } }
         }
     };
-    frame.render(&Sheet { class: "annex texts", title, body, ..Sheet::default() })
+    frame.render_plain("annex texts", title, body)
 }
 
 /// Renders the candidates with the details that they agreed to publish. Names are as on the ballot.
@@ -308,15 +273,9 @@ pub(crate) fn render_candidates(
 
     let counts =
         format!("共 {} 人，应选 {} 人，次序和选票相同", election.candidates.len(), election.seats);
-    let imprint = vec![counts, describe_digest("名单", &digest.to_string())];
-    frame.render(&Sheet {
-        class: "annex",
-        title: "业主委员会候选人",
-        body,
-        ending,
-        imprint,
-        ..Sheet::default()
-    })
+    let imprint = vec![counts, describe_digest("名单", digest)];
+    let title = "业主委员会候选人";
+    frame.render(&Sheet { class: "annex", title, body, ending, signers: &[], imprint })
 }
 
 fn render_card(number: u32, candidate: &Candidate, label: &str, photos: &PhotoUrls) -> Html {

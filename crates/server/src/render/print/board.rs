@@ -13,7 +13,7 @@ use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::{BoardEntryRow, EntryState};
 use yepiao_store::ids::CommunityId;
 
-use crate::render::print::frame::{Closing, Frame, Sheet};
+use crate::render::print::frame::{Closing, Frame};
 use crate::render::print::notice::{NoticePage, part_text};
 use crate::render::print::{Document, QrLink, heading, render_qr, shares};
 use crate::state::service::Service;
@@ -197,11 +197,6 @@ pub fn render_stair_poster(
         closing: Closing::Omitted,
         ..Frame::new(service, community, &community.name, Timestamp::EPOCH)
     };
-    let page = frame.render(&Sheet {
-        class: "stair",
-        title: "小区的事，扫这个码",
-        body,
-        ..Sheet::default()
-    });
-    Ok(Document::new(&frame.letterhead, "楼道二维码", &[POSTER_STYLE], page))
+    let page = frame.render_plain("stair", "小区的事，扫这个码", body);
+    Ok(frame.to_document("楼道二维码", &[POSTER_STYLE], page))
 }

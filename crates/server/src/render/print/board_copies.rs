@@ -38,7 +38,7 @@ impl BoardCopies<'_> {
         };
 
         let styles: [&str; 4] = [notice::STYLE, annexes::STYLE, poster::STYLE, &ballots::style()];
-        Document::new(&self.notice.frame.letterhead, &self.notice.title, &styles, body)
+        self.notice.frame.to_document(&self.notice.title, &styles, body)
     }
 
     fn render_summary(&self, board: &Board) -> Html {

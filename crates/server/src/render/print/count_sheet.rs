@@ -4,7 +4,6 @@
 
 use maud::{Html, html};
 use yepiao_assembly::place::Tellers;
-use yepiao_election::paper::Serials;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::voting::results::paper_count::{CountMethod, SheetData};
 
@@ -34,37 +33,23 @@ pub const fn describe_method(method: CountMethod) -> &'static str {
 pub fn html(frame: &Frame, data: &SheetData, required: Option<Tellers>) -> String {
     let SheetData { serials, tellers, method, ballot_questions: questions, questions: totals } =
         data;
-    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
-        serials;
+    let counts = [
+        ("印制", serials.printed),
+        ("发出", serials.issued),
+        ("未用", serials.unused),
+        ("收回", serials.returned),
+        ("未收回", serials.outstanding),
+        ("有效", serials.valid),
+        ("作废", serials.void),
+        ("重复", serials.duplicate),
+    ];
     let body = html! {
         h2 { "票数" }
         table.counts {
-            tr {
-                @for name in [
-                    "印制",
-                    "发出",
-                    "未用",
-                    "收回",
-                    "未收回",
-                    "有效",
-                    "作废",
-                    "重复"
-                ] { th { (name) } }
-            }
-            tr {
-                @for count in [
-                    printed,
-                    issued,
-                    unused,
-                    returned,
-                    outstanding,
-                    valid,
-                    void,
-                    duplicate
-                ] { td { (count) } }
-            }
+            tr { @for (name, _) in counts { th { (name) } } }
+            tr { @for (_, count) in counts { td { (count) } } }
         }
-        @if *outstanding > 0 { p.note { (ISSUED_NOTE) } }
+        @if serials.outstanding > 0 { p.note { (ISSUED_NOTE) } }
         div.beside {
             @for (number, (question, total)) in (1_u32..).zip(questions.iter().zip(totals)) {
                 section {
@@ -105,8 +90,7 @@ pub fn html(frame: &Frame, data: &SheetData, required: Option<Tellers>) -> Strin
     };
     // The tellers sign on counting day, when the seal may not be at hand.
     let page = frame.clone().without_seal().render(&sheet);
-    Document::new(&frame.letterhead, TITLE, &[PAGE_NUMBER_STYLE, report::STYLE, STYLE], page)
-        .to_html()
+    frame.to_document(TITLE, &[PAGE_NUMBER_STYLE, report::STYLE, STYLE], page).to_html()
 }
 
 fn count_signature_lines(Tellers { min, max }: Tellers) -> usize {
@@ -124,7 +108,7 @@ fn render_row(name: &str, weight: Weight) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use yepiao_election::paper::{QuestionTotals, Teller};
+    use yepiao_election::paper::{QuestionTotals, Serials, Teller};
     use yepiao_election::parameters::Question;
 
     use super::*;

@@ -23,19 +23,9 @@ use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_store::Timestamp;
 
 use crate::render::print::frame::{Frame, Sheet};
-use crate::render::print::{Document, PAGE_NUMBER_STYLE};
+use crate::render::print::{Document, PAGE_NUMBER_STYLE, render_table};
 
 pub(super) const STYLE: &str = include_str!("styles/doors.css");
-
-fn render_table(headings: &[&str], rows: impl Iterator<Item = Html>) -> Html {
-    html! {
-        table {
-            thead {
-                tr { @for heading in headings { th { (heading) } } }
-            } tbody { @for row in rows { tr { (row) } } }
-        }
-    }
-}
 
 /// Formats a time in the local time zone, like `2026-05-03 19:20`.
 fn format_time(calendar: &Calendar, at: Timestamp) -> String {
@@ -256,7 +246,7 @@ pub fn render_register(
         signers: &signers,
         ..Sheet::default()
     };
-    Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, STYLE], frame.render(&sheet))
+    frame.to_document(sheet.title, &[PAGE_NUMBER_STYLE, STYLE], frame.render(&sheet))
 }
 
 fn label_stairwell(unit: &UnitAddress) -> String {
@@ -381,14 +371,14 @@ pub fn render_visit_lists(frame: &Frame, poll: &Poll, list: &HomeList<'_>) -> Do
             @for stairwell in homes.chunk_by(is_same_stairwell) { (render_stairwell(stairwell)) }
         };
         let class = if is_reminder { "doors round reminder brief" } else { "doors round" };
-        frame.render(&Sheet { class, title: "上门名单", body, ..Sheet::default() })
+        frame.render_plain(class, "上门名单", body)
     };
 
     let pages = html! {
         @for sheet in list.homes.chunk_by(is_same_sheet) { (render_sheet(sheet)) }
         @if list.homes.is_empty() { (render_sheet(&[])) }
     };
-    Document::new(&frame.letterhead, "上门名单", &[STYLE], pages)
+    frame.to_document("上门名单", &[STYLE], pages)
 }
 
 /// Renders the list for a ballot box, with a row for each stairwell. Every voter sees it, so it has
@@ -409,8 +399,7 @@ pub fn render_tick_list(frame: &Frame, flats: &[Flat], ballot: BallotKind) -> Do
         (render_table(&["单元", "房号"], flats::group_by_stairwell(flats).map(render_row)))
     };
 
-    let sheet =
-        Sheet { class: "doors ticks brief", title: "票箱打勾名单", body, ..Sheet::default() };
-    let page = frame.clone().without_seal().render(&sheet);
-    Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, STYLE], page)
+    let title = "票箱打勾名单";
+    let page = frame.clone().without_seal().render_plain("doors ticks brief", title, body);
+    frame.to_document(title, &[PAGE_NUMBER_STYLE, STYLE], page)
 }

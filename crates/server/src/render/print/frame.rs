@@ -17,7 +17,7 @@ use yepiao_flows::{Context, Error};
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
 
-use crate::render::print::{QrLink, heading};
+use crate::render::print::{Document, QrLink, heading};
 use crate::state::service::Service;
 
 pub(super) const STYLE: &str = include_str!("styles/frame.css");
@@ -127,11 +127,8 @@ impl Frame {
         issuer: &str,
         at: Timestamp,
     ) -> Self {
-        let trial_mark = service.title_for_print(if community.rehearsal_of.is_some() {
-            REHEARSAL_MARK
-        } else {
-            ""
-        });
+        let rehearsal_mark = if community.rehearsal_of.is_some() { REHEARSAL_MARK } else { "" };
+        let trial_mark = service.title_for_print(rehearsal_mark);
         let calendar = build_calendar(communities::utc_offset(&community.time_zone));
 
         Self {
@@ -194,6 +191,15 @@ impl Frame {
     pub(super) fn with_signature(mut self, issuer: &str, date: &str) -> Self {
         issuer.clone_into(&mut self.letterhead.issuer);
         Self { date: date.to_owned(), ..self }
+    }
+
+    /// Renders a sheet that has no signers and no small print.
+    pub(super) fn render_plain(&self, class: &str, title: &str, body: Html) -> Html {
+        self.render(&Sheet { class, title, body, ..Sheet::default() })
+    }
+
+    pub(super) fn to_document(&self, title: &str, styles: &[&str], body: Html) -> Document {
+        Document::new(&self.letterhead, title, styles, body)
     }
 
     pub(super) fn render(&self, sheet: &Sheet<'_>) -> Html {

@@ -74,23 +74,16 @@ pub fn render_minutes(
         minutes.members.iter().map(to_row).collect(),
     );
 
-    let signing_note = "只由出席会议的委员本人签字，不能由别人代签。".to_owned();
+    let mut notes = vec!["只由出席会议的委员本人签字，不能由别人代签。".to_owned()];
     let agreed_in_absence = |member: &Attendee| {
         !member.is_present
             && minutes.resolutions.iter().any(|resolution| resolution.agreed.contains(&member.id))
     };
-    let absentee_note = minutes
-        .members
-        .iter()
-        .any(agreed_in_absence)
-        .then(|| "没有到会的委员的书面意见或者委托书，附在本记录后面。".to_owned());
-    sheet.add_notes(
-        [signing_note]
-            .into_iter()
-            .chain(absentee_note)
-            .chain([words::LIMIT_OF_POWERS.to_owned()])
-            .collect(),
-    );
+    if minutes.members.iter().any(agreed_in_absence) {
+        notes.push("没有到会的委员的书面意见或者委托书，附在本记录后面。".to_owned());
+    }
+    notes.push(words::LIMIT_OF_POWERS.to_owned());
+    sheet.add_notes(notes);
 
     let frame =
         Frame::for_community(service, community, Convener::OwnersCommittee, Timestamp::EPOCH);

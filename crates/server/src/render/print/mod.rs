@@ -52,6 +52,8 @@ pub mod slips;
 mod snapshot;
 mod table_cache;
 
+use std::fmt::Display;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use maud::{DOCTYPE, Html, html};
@@ -153,6 +155,16 @@ fn heading(community: &str, title: &str) -> String {
     if title.contains(community) { title.to_owned() } else { format!("{community}　{title}") }
 }
 
+/// Renders a table with a header row. Each of `rows` holds the cells of one row.
+fn render_table(headings: &[&str], rows: impl Iterator<Item = Html>) -> Html {
+    html! {
+        table {
+            thead { tr { @for heading in headings { th { (heading) } } } }
+            tbody { @for row in rows { tr { (row) } } }
+        }
+    }
+}
+
 /// A QR code; `None` if the text is too long.
 fn render_qr(text: &str) -> Option<Html> {
     qr::svg(text).map(|svg| Html::from_already_escaped(svg.as_str().to_owned()))
@@ -176,8 +188,8 @@ impl QrLink {
 }
 
 /// Returns the first digits of a digest in groups of eight, so that people can compare them easily.
-fn shorten_digest(digest: &str) -> String {
-    let digits: Vec<char> = digest.chars().take(DIGEST_DIGITS).collect();
+fn shorten_digest(digest: impl Display) -> String {
+    let digits: Vec<char> = digest.to_string().chars().take(DIGEST_DIGITS).collect();
     digits.chunks(8).map(String::from_iter).collect::<Vec<_>>().join(" ")
 }
 
@@ -208,7 +220,7 @@ mod tests {
     #[test]
     fn a_digest_is_shortened_to_32_digits_in_groups_of_eight() {
         assert_eq!(
-            shorten_digest(&"0123456789abcdef".repeat(4)),
+            shorten_digest("0123456789abcdef".repeat(4)),
             "01234567 89abcdef 01234567 89abcdef"
         );
     }

@@ -199,20 +199,15 @@ impl NoticePage<'_> {
                 @if let Some(page) = self.public_page { a href=(page) { "打开本次表决的公开页" } }
                 @if let Some(link) = self.check_link { a href=(link) { "核对这份公告的防改码" } }
             }
-            (self.render())
+            (self.render_with_note(None))
             (annex_pages)
         };
 
-        Document::new(
-            &self.frame.letterhead,
+        self.frame.to_document(
             &self.title,
             &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, poster::STYLE, &ballots::style()],
             body,
         )
-    }
-
-    fn render(&self) -> Html {
-        self.render_with_note(None)
     }
 
     /// Renders the notice with a last paragraph that is not part of its frozen text.
@@ -298,12 +293,8 @@ impl NoticePage<'_> {
         // The frozen text of notices from earlier releases calls these digests 防改码, and that
         // text cannot be changed.
         let uses_old_term = self.text.parts.iter().any(|part| part.text.contains("下方的防改码"));
-        let own = self.digest.map(|digest| format!("公告校验码 {}", shorten_digest(digest)));
-        let named = self
-            .text
-            .names
-            .iter()
-            .map(|name| format!("{label}校验码 {}", shorten_digest(&name.to_string())));
+        let own = self.digest.map(|digest| annexes::describe_digest("公告", digest));
+        let named = self.text.names.iter().map(|name| annexes::describe_digest(label, name));
         let old_term = uses_old_term.then(|| "（即正文所说的防改码）".to_owned());
 
         own.into_iter().chain(named).chain(old_term).chain([self.fingerprint.to_owned()]).collect()
@@ -385,7 +376,7 @@ mod tests {
                 origin: "",
                 public_page: None,
             };
-            page.render()
+            page.render_with_note(None)
         };
 
         let body = html! { @for paragraphs in [1, 2, 3, 4, 5, 7, 9, 12] { (draw(paragraphs)) } }

@@ -52,12 +52,8 @@ fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<P
         return Ok(photos);
     }
 
-    for digest in poll
-        .election()
-        .into_iter()
-        .flat_map(|election| &election.candidates)
-        .filter_map(|candidate| candidate.photo)
-    {
+    let candidates = poll.election().into_iter().flat_map(|election| &election.candidates);
+    for digest in candidates.filter_map(|candidate| candidate.photo) {
         let id = &poll.row.id;
         let digest = digest.to_string();
         let source = if reader == Audience::Office {
@@ -166,11 +162,8 @@ fn render_annexes(
         && matches!(notice.text.kind, Kind::Roll | Kind::Candidates)
     {
         let text = "附件里有个人信息。公示的时间过了，或者已经公布了新的版本，网上就不再显示。要查看的，请联系公告上写的受理人。";
-        return Ok(annexes::render_texts(
-            frame,
-            "附件",
-            &[("附件已经不在网上".to_owned(), text.to_owned())],
-        ));
+        let texts = [("附件已经不在网上".to_owned(), text.to_owned())];
+        return Ok(annexes::render_texts(frame, "附件", &texts));
     }
 
     let tables = TableCache { service, reader, frame };
@@ -188,34 +181,22 @@ fn render_annexes(
                 tables.render(table, &(), |frame, table, ()| shares::render_shares(frame, table))
             }
             Annex::Drafts(texts) => annexes::render_texts(frame, "草案全文", texts),
-            Annex::Items(texts) => {
-                html! {
-                    (render_comparisons(frame, &poll.items)) (annexes::render_texts(
-                        frame,
-                        "表决事项全文",
-                        texts
-                    ))
-                }
-            }
+            Annex::Items(texts) => html! {
+                (render_comparisons(frame, &poll.items))
+                (annexes::render_texts(frame, "表决事项全文", texts))
+            },
             Annex::Files => annex_list::render(frame, poll, service.web_origin()),
             Annex::Candidates(digest) => {
                 let Some(election) = poll.election() else { continue };
-                annexes::render_candidates(
-                    frame,
-                    election,
-                    &load_photos(ctx, poll, reader)?,
-                    *digest,
-                )
+                let photos = load_photos(ctx, poll, reader)?;
+                annexes::render_candidates(frame, election, &photos, *digest)
             }
             Annex::SampleBallot => {
                 let package = polls::package(ctx, poll)?;
-                let sample_ballot =
+                let sample =
                     ballots::render_sample_ballot(&ballots::Header::new(frame, poll), &package);
-                sample_ballot
-                    .ok_or(InternalError::Bug(
-                        "the sample ballot's serial number does not fit in a QR code",
-                    ))?
-                    .body
+                let bug = "the sample ballot's serial number does not fit in a QR code";
+                sample.ok_or(InternalError::Bug(bug))?.body
             }
             Annex::Result(result) => {
                 let photos = &load_photos(ctx, poll, reader)?;

@@ -5,7 +5,7 @@ use maud::{Html, html};
 use yepiao_assembly::fund::Yuan;
 use yepiao_election::package::{AgendaItem, ChoiceItem, Offer};
 
-use crate::render::print::frame::{Frame, Sheet};
+use crate::render::print::frame::Frame;
 
 /// More offers side by side would be too narrow to read.
 const MAX_OFFERS_PER_TABLE: usize = 3;
@@ -27,12 +27,7 @@ pub(super) fn render_comparisons(frame: &Frame, items: &[AgendaItem]) -> Html {
                 (render_table(choice, offers))
             }
         };
-        frame.render(&Sheet {
-            class: "annex offers",
-            title: "方案对比表",
-            body,
-            ..Sheet::default()
-        })
+        frame.render_plain("annex offers", "方案对比表", body)
     };
 
     html! {

@@ -23,6 +23,7 @@ const STYLE: &str = include_str!("styles/petitions.css");
 const CLASS: &str = "report petition";
 /// The number of blank rows, chosen to fit on the first page below a short text.
 const EMPTY_ROWS: usize = 12;
+const HEADINGS: [&str; 8] = ["序号", "房号", "姓名", "面积㎡", "日期", "方式", "核对", "上门签名"];
 
 fn describe_weight(weight: Weight) -> String {
     format!("{} 人，{} ㎡", weight.people, SquareMetres(weight.area))
@@ -117,9 +118,9 @@ pub fn render_form(
         div.bar {
             button #print hidden { "打印" } "请用 A4 纸。签好的纸由发起人保管、登记，递交时一起交给街道。"
         }
-        (frame.render(&Sheet { class: CLASS, title: "业主联名", body, ..Sheet::default() }))
+        (frame.render_plain(CLASS, "业主联名", body))
     };
-    Ok(Document::new(&frame.letterhead, "业主联名", &[report::STYLE, STYLE], pages))
+    Ok(frame.to_document("业主联名", &[report::STYLE, STYLE], pages))
 }
 
 /// Renders the table of signatures, with names. Supervisors also see how each signature compares
@@ -174,20 +175,7 @@ pub fn render_table(
             }
         }
         table {
-            thead {
-                tr {
-                    @for heading in [
-                        "序号",
-                        "房号",
-                        "姓名",
-                        "面积㎡",
-                        "日期",
-                        "方式",
-                        "核对",
-                        "上门签名"
-                    ] { th { (heading) } }
-                }
-            }
+            thead { tr { @for heading in HEADINGS { th { (heading) } } } }
             tbody {
                 @for (position, line) in counted.iter().enumerate() {
                     tr {
@@ -235,31 +223,15 @@ pub fn render_table(
 
     let signers = ["发起人", "收件人"].map(str::to_owned);
     let figures = &petition.list.figures;
-    let mut imprint: Vec<String> = figures
-        .digest
-        .iter()
-        .map(|digest| describe_digest("签名册", &digest.to_string()))
-        .collect();
+    let mut imprint =
+        Vec::from_iter(figures.digest.map(|digest| describe_digest("签名册", digest)));
     if let Some(end) = figures.end {
-        imprint.extend([
-            describe_digest("结果", &end.digest.to_string()),
-            describe_fingerprint(ctx, &community.id)?,
-        ]);
+        imprint.push(describe_digest("结果", end.digest));
+        imprint.push(describe_fingerprint(ctx, &community.id)?);
     }
 
     let frame = build_frame(ctx, service, &community);
-    let sheet = Sheet {
-        class: CLASS,
-        title: "业主联名签名册",
-        body,
-        ending: html! {},
-        signers: &signers,
-        imprint,
-    };
-    Ok(Document::new(
-        &frame.letterhead,
-        sheet.title,
-        &[PAGE_NUMBER_STYLE, report::STYLE, STYLE],
-        frame.render(&sheet),
-    ))
+    let title = "业主联名签名册";
+    let sheet = Sheet { class: CLASS, title, body, signers: &signers, imprint, ..Sheet::default() };
+    Ok(frame.to_document(title, &[PAGE_NUMBER_STYLE, report::STYLE, STYLE], frame.render(&sheet)))
 }

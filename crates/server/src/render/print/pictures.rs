@@ -3,7 +3,7 @@
 
 use maud::{Html, html};
 
-use crate::render::print::frame::{Closing, Frame, Sheet};
+use crate::render::print::frame::{Closing, Frame};
 
 pub(super) const STYLE: &str = include_str!("styles/pictures.css");
 
@@ -37,10 +37,5 @@ pub fn render(
     };
 
     let class = if size == PictureSize::Scan { "pictures scans" } else { "pictures" };
-    Frame { closing: Closing::Omitted, ..frame.clone() }.render(&Sheet {
-        class,
-        title,
-        body,
-        ..Sheet::default()
-    })
+    Frame { closing: Closing::Omitted, ..frame.clone() }.render_plain(class, title, body)
 }

@@ -141,20 +141,20 @@ impl Report {
         let sheets = self.blocks.split(|block| matches!(block, Block::PageBreak));
         let pages =
             html! { @for (index, blocks) in sheets.enumerate() { (render_sheet(index, blocks)) } };
-        Document::new(&frame.letterhead, self.title, &[PAGE_NUMBER_STYLE, STYLE], pages)
+        frame.to_document(self.title, &[PAGE_NUMBER_STYLE, STYLE], pages)
     }
 
     pub fn into_workbook(self, calendar: &Calendar) -> Option<Result<Vec<u8>, XlsxError>> {
         let mark = if self.is_restricted { NOT_FOR_POSTING } else { "" };
-        self.spreadsheet.map(|(headings, rows)| {
-            build_table_xlsx(
-                &format!("{}{mark}", self.title),
-                headings,
-                rows,
-                Language::Chinese,
-                calendar.utc_offset_minutes,
-            )
-        })
+        let title = format!("{}{mark}", self.title);
+        let (headings, rows) = self.spreadsheet?;
+        Some(build_table_xlsx(
+            &title,
+            headings,
+            rows,
+            Language::Chinese,
+            calendar.utc_offset_minutes,
+        ))
     }
 }
 

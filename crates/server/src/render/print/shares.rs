@@ -10,8 +10,8 @@ use yepiao_election::weight::SquareMetres;
 use yepiao_flows::voting::convening::shares::{ShareTable, UnitShares, VoterShare};
 
 use crate::render::print::annexes::{self, ROWS_PER_TABLE, unit_use_label};
-use crate::render::print::frame::{Frame, Sheet};
-use crate::render::print::{Document, PAGE_NUMBER_STYLE};
+use crate::render::print::frame::Frame;
+use crate::render::print::{Document, PAGE_NUMBER_STYLE, render_table};
 use crate::render::workbook::{Cell, build_table_xlsx};
 
 /// The number of rows given up to make space for the introduction, which is longer than the roll's.
@@ -50,18 +50,9 @@ fn render_pages(frame: &Frame, table: &ShareTable, units: &[&UnitShares]) -> Htm
                 @if count > 1 { "本表分 " (count) " 张，这是第 " (number) " 张。" }
             }
             p { "这是按名册算的估算，实际扣款以维修资金管理部门的账目为准。" }
-            div.homes {
-                @for units in page.chunks(page.len().div_ceil(2).max(1)) {
-                    (render_units(units, column))
-                }
-            }
+            (annexes::render_two_tables(page, |units| render_units(units, column)))
         };
-        frame.render(&Sheet {
-            class: "annex tables",
-            title: title(table),
-            body,
-            ..Sheet::default()
-        })
+        frame.render_plain("annex tables", title(table), body)
     };
 
     html! {
@@ -74,25 +65,18 @@ fn render_pages(frame: &Frame, table: &ShareTable, units: &[&UnitShares]) -> Htm
 }
 
 fn render_units(units: &[&UnitShares], column: usize) -> Html {
-    html! {
-        table {
-            thead { tr { th { "房号" } th { "分摊（元）" } th { "面积㎡" } } }
-            tbody {
-                @for unit in units {
-                    tr {
-                        td { (label_unit(&unit.address)) small { (unit_use_label(unit.purpose)) } }
-                        td.n { @if let Some(amount) = unit.amounts.get(column) { (Yuan(*amount)) } }
-                        td.n { (SquareMetres(unit.area)) }
-                    }
-                }
-            }
+    let rows = units.iter().map(|unit| {
+        html! {
+            td { (label_unit(&unit.address)) small { (unit_use_label(unit.purpose)) } }
+            td.n { @if let Some(amount) = unit.amounts.get(column) { (Yuan(*amount)) } }
+            td.n { (SquareMetres(unit.area)) }
         }
-    }
+    });
+    render_table(&["房号", "分摊（元）", "面积㎡"], rows)
 }
 
 pub(super) fn build_document(frame: &Frame, table: &ShareTable) -> Document {
-    Document::new(
-        &frame.letterhead,
+    frame.to_document(
         title(table),
         &[PAGE_NUMBER_STYLE, annexes::STYLE],
         render_shares(frame, table),
@@ -107,30 +91,22 @@ pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
     headings.extend(cost_headings.iter().map(String::as_str));
 
     let to_row = |UnitShares { address, purpose, area, amounts }: &UnitShares| -> Vec<Cell> {
-        let texts = [
-            address.building.as_str(),
-            &address.stair,
-            &address.room,
-            unit_use_label(*purpose).trim(),
-        ]
-        .map(Cell::text);
-        texts
-            .into_iter()
-            .chain([Cell::Area(*area)])
-            .chain(amounts.iter().copied().map(Cell::Money))
-            .collect()
+        let mut cells = vec![
+            Cell::text(&address.building),
+            Cell::text(&address.stair),
+            Cell::text(&address.room),
+            Cell::text(unit_use_label(*purpose).trim()),
+            Cell::Area(*area),
+        ];
+        cells.extend(amounts.iter().copied().map(Cell::Money));
+        cells
     };
     let mut sums =
         vec![Cell::text("合计"), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Area(table.area)];
     sums.extend(table.costs.iter().map(|cost| Cell::Money(cost.amount)));
 
-    build_table_xlsx(
-        title(table),
-        &headings,
-        table.units.iter().map(to_row).chain([sums]),
-        Language::Chinese,
-        0,
-    )
+    let rows = table.units.iter().map(to_row).chain([sums]);
+    build_table_xlsx(title(table), &headings, rows, Language::Chinese, 0)
 }
 
 /// Describes a voter's cost share for their slip. It mentions no choices, because the slip is not a

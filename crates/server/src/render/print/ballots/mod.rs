@@ -14,6 +14,8 @@ mod sheets;
 mod signatures;
 mod sizes;
 
+use std::fmt::Display;
+
 use maud::{Html, html};
 use yepiao_assembly::ballot_kind::{BallotKind, describe_who_sees_choices};
 use yepiao_assembly::fund::describe_amount;
@@ -27,7 +29,7 @@ use yepiao_flows::voting::balloting::paper::IssuedPaper;
 use yepiao_flows::voting::convening::polls::{self, Contact, Poll};
 
 pub use self::postal::CoverDetails;
-use self::sheets::{Block, Height, QuestionLayout, paginate};
+use self::sheets::{Block, Height, QuestionLayout, paginate, total_height};
 pub use self::signatures::html_with_lists;
 use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS, measure_letterhead};
 use crate::render::print::frame::{Frame, strip_rehearsal_mark};
@@ -115,7 +117,7 @@ const SECRET_INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上
 pub fn html(header: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
     let ballots = render_ballots(header, package, papers.iter().map(Some))?;
     let styles: [&str; 2] = [&style(), postal::style(papers)];
-    Some(Document::new(&header.frame.letterhead, "纸质选票", &styles, ballots).to_html())
+    Some(header.frame.to_document("纸质选票", &styles, ballots).to_html())
 }
 
 /// The number of pages of one ballot.
@@ -126,7 +128,7 @@ pub fn count_pages(header: &Header<'_>, package: &Agenda) -> usize {
 /// A sample ballot that belongs to no voter.
 pub fn render_sample_ballot(header: &Header<'_>, package: &Agenda) -> Option<Document> {
     let ballot = html! { div.page { (render_ballots(header, package, [None])?) } };
-    Some(Document::new(&header.frame.letterhead, "选票样张", &[&style()], ballot))
+    Some(header.frame.to_document("选票样张", &[&style()], ballot))
 }
 
 /// Renders one ballot for each entry of `papers`. A `None` entry gives a sample ballot.
@@ -403,11 +405,7 @@ fn lay_out_question(
         )
     );
     let max_height = if is_rules { max_rules_height } else { MAX_TEXT_HEIGHT };
-    let is_long = split_paragraphs(text, &LARGE_FONTS)
-        .iter()
-        .map(|block| block.height)
-        .fold(0, Height::saturating_add)
-        > max_height;
+    let is_long = total_height(&split_paragraphs(text, &LARGE_FONTS)) > max_height;
     let web_page = if header.is_paper_only { "" } else { "和投票网页" };
     let reference = is_long
         .then(|| format!("全文共 {} 字，见张贴的会议公告的附件{web_page}。", text.chars().count()));
@@ -434,18 +432,22 @@ fn split_paragraphs(text: &str, sizes: &FontSizes) -> Vec<Block> {
         let height = sizes.text.height(piece, 0);
         // Keep empty lines.
         let html = html! { p.text { @if piece.is_empty() { (Html::from_already_escaped_const("&nbsp;")) } @else { (piece) } } };
-        Block { html: html.into_string(), height }
+        Block::new(html, height)
     };
     if text.is_empty() { Vec::new() } else { text.split('\n').map(to_block).collect() }
 }
 
-/// A table row with a name; `other_width` is the width of its other cells in micrometres.
-fn name_row(html: Html, name: &str, other_width: usize, sizes: &FontSizes) -> Block {
-    // The padding on both sides of the name is 4 mm in total.
-    Block {
-        html: html.into_string(),
-        height: sizes.row_height(sizes.plain.height(name, other_width.saturating_add(4_000))),
-    }
+/// A candidate's row, which has one checkbox for each answer.
+fn name_row(number: impl Display, name: &str, answer_count: usize, sizes: &FontSizes) -> Block {
+    let html = html! {
+        tr { td { (number.to_string()) } td { (name) } @for _ in 0..answer_count { td class="box" { "□" } } }
+    };
+    Block::new(html, sizes.row_height(sizes.plain.height(name, measure_other_cells(answer_count))))
+}
+
+/// The width of a row without its name, in micrometres. The padding around the name takes 4 mm.
+const fn measure_other_cells(answer_count: usize) -> usize {
+    CHECKBOX_WIDTH_UM.saturating_mul(answer_count).saturating_add(NUMBER_WIDTH_UM + 4_000)
 }
 
 /// The height that a table needs in addition to its rows: the space above it, and its border.
@@ -460,7 +462,7 @@ type AnswerTable = (Block, Block, Vec<Block>);
 
 /// The instruction above a table.
 fn instruction_block(text: &str, sizes: &FontSizes) -> Block {
-    Block { html: html! { p { (text) } }.into_string(), height: sizes.plain.height(text, 0) }
+    Block::new(html! { p { (text) } }, sizes.plain.height(text, 0))
 }
 
 /// The start of a table, with its header row. The table is only as wide as the names require. This
@@ -470,10 +472,8 @@ fn table_head(heading: &str, answers: &[&str], sizes: &FontSizes) -> Block {
         tr { th.no { "序号" } th { (heading) } @for name in answers { th class="box" { (name) } } }
     };
     let html = format!("<table class=\"names\">{}", headings.into_string());
-    Block {
-        html,
-        height: sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT),
-    }
+    let height = sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT);
+    Block { html, height }
 }
 
 /// The answer table of a matter. It has one row with the instruction and the three answers.
@@ -485,8 +485,7 @@ fn matter_table(sizes: &FontSizes) -> AnswerTable {
             }
         }
     };
-    let row =
-        Block { html: html.into_string(), height: sizes.row_height(sizes.plain.height("", 0)) };
+    let row = Block::new(html, sizes.row_height(sizes.plain.height("", 0)));
     (
         Block { html: String::new(), height: 0 },
         Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT },
@@ -496,7 +495,7 @@ fn matter_table(sizes: &FontSizes) -> AnswerTable {
 
 /// A table for choosing one of the offers, 都不同意 or 弃权.
 fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
-    let other_width = CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM).saturating_add(4_000);
+    let other_width = measure_other_cells(1);
     let answers = choice.answers();
     let rows = answers.iter().enumerate().map(|(position, answer)| {
         let summary = choice
@@ -512,11 +511,8 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
             }
         };
         let summary_height = summary.map_or(0, |summary| sizes.text.height(&summary, other_width));
-        Block {
-            html: html.into_string(),
-            height: sizes
-                .row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)),
-        }
+        let text_height = sizes.plain.height(answer, other_width).saturating_add(summary_height);
+        Block::new(html, sizes.row_height(text_height))
     });
 
     let instruction = instruction_block(
@@ -528,20 +524,9 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
 
 /// A table for voting on each candidate separately: 同意, 反对, 弃权.
 fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
-    let other_width = CHECKBOX_WIDTH_UM
-        .saturating_mul(FAVOUR_AGAINST_ABSTAIN.len())
-        .saturating_add(NUMBER_WIDTH_UM);
-    let labels = committee.labels();
-    let rows = (1..).zip(&labels).map(|(number, label): (u32, _)| {
-        let html = html! {
-            tr {
-                td { (number) } td { (label) } @for _ in FAVOUR_AGAINST_ABSTAIN {
-                    td class="box" { "□" }
-                }
-            }
-        };
-        name_row(html, label, other_width, sizes)
-    });
+    let labels = (1_u32..).zip(committee.labels());
+    let rows =
+        labels.map(|(number, label)| name_row(number, &label, FAVOUR_AGAINST_ABSTAIN.len(), sizes));
 
     (
         instruction_block("每人只选一格。", sizes),
@@ -553,17 +538,10 @@ fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTa
 /// A table for choosing among the candidates, with the blank vote at the end.
 fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
     let max = usize::from(committee.seats).min(committee.candidates.len());
-    let render_row = |number: &str, label: &str| {
-        let html = html! { tr { td { (number) } td { (label) } td class="box" { "□" } } };
-        name_row(html, label, CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM), sizes)
-    };
-
-    let labels = committee.labels();
-    let mut rows: Vec<Block> = (1..)
-        .zip(&labels)
-        .map(|(number, label): (u32, _)| render_row(&number.to_string(), label))
-        .collect();
-    rows.push(render_row("", "一个也不选（空白票）"));
+    let labels = (1_u32..).zip(committee.labels());
+    let mut rows: Vec<Block> =
+        labels.map(|(number, label)| name_row(number, &label, 1, sizes)).collect();
+    rows.push(name_row("", "一个也不选（空白票）", 1, sizes));
 
     (
         instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes),

@@ -6,6 +6,8 @@
 //! independently of the fonts. The page breaks do not depend on the voter, so they reveal nothing
 //! about the voter.
 
+use maud::Html;
+
 /// A height in tenths of a millimetre.
 pub(super) type Height = u32;
 
@@ -18,6 +20,16 @@ pub(super) struct Block {
     pub(super) html: String,
     /// Upper bound of the block's height.
     pub(super) height: Height,
+}
+
+impl Block {
+    pub(super) fn new(html: Html, height: Height) -> Self {
+        Self { html: html.into_string(), height }
+    }
+}
+
+pub(super) fn total_height(blocks: &[Block]) -> Height {
+    blocks.iter().fold(0, |sum, block| sum.saturating_add(block.height))
 }
 
 /// The layout of a question.
@@ -102,11 +114,7 @@ impl Paginator {
             .saturating_add(question.instruction.height)
             .saturating_add(question.table_start.height);
         // Keep a question's title, description and first checkboxes on the same sheet.
-        self.push_title(
-            question,
-            question.text.iter().fold(table_height, |sum, block| sum.saturating_add(block.height)),
-            false,
-        );
+        self.push_title(question, total_height(&question.text).saturating_add(table_height), false);
 
         for block in &question.text {
             if block.height > self.remaining_height {

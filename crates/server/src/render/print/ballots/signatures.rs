@@ -29,7 +29,7 @@ pub fn html_with_lists(
         }
     };
     let styles: [&str; 3] = [&style(), STYLE, postal::style(papers)];
-    Some(Document::new(&header.frame.letterhead, "纸质选票", &styles, body).to_html())
+    Some(header.frame.to_document("纸质选票", &styles, body).to_html())
 }
 
 fn group_by_stairwell(papers: &[IssuedPaper]) -> Vec<Vec<&IssuedPaper>> {

@@ -35,13 +35,12 @@ impl TextStyle {
     }
 
     fn css(self) -> String {
-        let Self { size_pt: points, line_height } = self;
-        format!(
-            "font-size:{points}pt;line-height:{}.{}mm",
-            line_height.div_euclid(10),
-            line_height.rem_euclid(10)
-        )
+        format!("font-size:{}pt;line-height:{}", self.size_pt, to_mm(self.line_height))
     }
+}
+
+fn to_mm(height: Height) -> String {
+    format!("{}.{}mm", height.div_euclid(10), height.rem_euclid(10))
 }
 
 /// A set of font sizes in which ballots are printed.
@@ -101,18 +100,7 @@ impl FontSizes {
 
     /// The CSS of everything that depends on the font sizes.
     pub(super) fn css(&self) -> String {
-        let Self {
-            class,
-            title,
-            question,
-            text,
-            plain,
-            boxes,
-            question_gap: gap,
-            cell_padding: cell,
-        } = self;
-        let to_mm =
-            |height: Height| format!("{}.{}mm", height.div_euclid(10), height.rem_euclid(10));
+        let Self { class, title, question, text, plain, boxes, question_gap, cell_padding } = self;
 
         format!(
             ".{class} h1{{{}}}.{class} h2{{{};padding-top:{}}}.{class} \
@@ -120,12 +108,12 @@ impl FontSizes {
              td{{padding:{} 2mm}}",
             title.css(),
             question.css(),
-            to_mm(*gap),
+            to_mm(*question_gap),
             text.css(),
             plain.css(),
             boxes.css(),
             // Half of the border between two cells (0.3 mm wide) is subtracted from the padding.
-            to_mm(cell.saturating_sub(2)),
+            to_mm(cell_padding.saturating_sub(2)),
         )
     }
 }

@@ -27,14 +27,8 @@ impl ListSheets<'_> {
         for question in &content.questions {
             let instruction = if question.allows_several { "可多选" } else { "选一个" };
             report.add_heading(format!("{}（{instruction}，打 √）", question.text));
-            report.add_text(
-                question
-                    .options
-                    .iter()
-                    .map(|option| format!("□\u{a0}{option}"))
-                    .collect::<Vec<_>>()
-                    .join("　　"),
-            );
+            let options = question.options.iter().map(|option| format!("□\u{a0}{option}"));
+            report.add_text(options.collect::<Vec<_>>().join("　　"));
         }
 
         if self.list.row.purpose == Purpose::Comments {

@@ -199,13 +199,9 @@ impl<'l> ListSheets<'l> {
             == Some(MatterVerdict::Carried);
         let is_construction = self.list.content.subject == Some(Subject::Rebuilding);
 
-        [
-            Some(verdict),
-            self.describe_majority(),
-            (is_carried && is_construction).then(|| NO_PERMIT.to_owned()),
-        ]
-        .into_iter()
-        .flatten()
-        .collect()
+        let mut sentences = vec![verdict];
+        sentences.extend(self.describe_majority());
+        sentences.extend((is_carried && is_construction).then(|| NO_PERMIT.to_owned()));
+        sentences
     }
 }

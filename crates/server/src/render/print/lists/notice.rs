@@ -39,8 +39,7 @@ impl ListSheets<'_> {
         lines.extend(paragraphs.into_iter().map(Line::Text));
 
         let frame = Frame { date: self.describe_day(dated_at), ..self.frame_with_qr(caption) };
-        let table_digest =
-            self.list.figures.digest.map(|digest| describe_digest("汇总表", &digest.to_string()));
+        let table_digest = self.list.figures.digest.map(|digest| describe_digest("汇总表", digest));
         let sheet = Sheet {
             class: &format!("notice pt{}", choose_font_size(&lines, FIXED_HEIGHT_UM)),
             title: &format!("{}{}", self.title, if totals.is_some() { "：结果" } else { "" }),
@@ -54,12 +53,7 @@ impl ListSheets<'_> {
             (frame.clone().with_subject("").render(&sheet))
             @if totals.is_none() && !self.has_short_text() { (self.render_full_text(&frame)) }
         };
-        Document::new(
-            &frame.letterhead,
-            &self.title,
-            &[PAGE_NUMBER_STYLE, notice::STYLE, annexes::STYLE],
-            pages,
-        )
+        frame.to_document(&self.title, &[PAGE_NUMBER_STYLE, notice::STYLE, annexes::STYLE], pages)
     }
 
     fn describe_invitation(&self) -> Vec<String> {
@@ -148,6 +142,6 @@ impl ListSheets<'_> {
                 p.full { @if is_numbered { b { "〔" (number) "〕" } } (paragraph) }
             }
         };
-        frame.render(&Sheet { class: "annex texts", title: "全文", body, ..Sheet::default() })
+        frame.render_plain("annex texts", "全文", body)
     }
 }

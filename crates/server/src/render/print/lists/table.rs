@@ -163,19 +163,10 @@ impl ListSheets<'_> {
             report.add_heading("内容");
             report.add_text(content.text.as_str());
         }
-        report.add_notes(
-            content
-                .annexes
-                .iter()
-                .map(|annex| {
-                    format!(
-                        "附件：{}，文件校验码 {}",
-                        annex.title,
-                        shorten_digest(&annex.sha256.to_string())
-                    )
-                })
-                .collect(),
-        );
+        let annexes = content.annexes.iter().map(|annex| {
+            format!("附件：{}，文件校验码 {}", annex.title, shorten_digest(annex.sha256))
+        });
+        report.add_notes(annexes.collect());
 
         if let Some(totals) = &self.list.figures.totals {
             report.add_heading("合计");
@@ -272,13 +263,8 @@ impl ListSheets<'_> {
             rows.extend(data.shares.iter().map(to_share_row));
         }
 
-        build_table_xlsx(
-            TITLE,
-            &headings,
-            rows,
-            Language::Chinese,
-            self.frame.calendar.utc_offset_minutes,
-        )
+        let utc_offset_minutes = self.frame.calendar.utc_offset_minutes;
+        build_table_xlsx(TITLE, &headings, rows, Language::Chinese, utc_offset_minutes)
     }
 
     fn list_totals(&self, totals: &Totals) -> Vec<Vec<Cell>> {
@@ -325,12 +311,7 @@ impl ListSheets<'_> {
     }
 
     fn describe_digest(&self) -> String {
-        let digest = self
-            .list
-            .figures
-            .digest
-            .as_ref()
-            .map_or_default(|digest| shorten_digest(&digest.to_string()));
+        let digest = self.list.figures.digest.map_or_default(shorten_digest);
         format!(
             "汇总表校验码 {digest}。它应与小区页面上公布的一致，表示结束以后数据没有改过（技术人员核对用：它是原始数据文件的 SHA-256）。本表有姓名，不要张贴。"
         )

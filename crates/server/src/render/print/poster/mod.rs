@@ -96,7 +96,7 @@ pub struct Poster<'p> {
 impl Poster<'_> {
     /// Renders the poster as a standalone document.
     pub fn to_document(&self) -> Document {
-        Document::new(&self.frame.letterhead, TITLE, &[annexes::STYLE, STYLE], self.render())
+        self.frame.to_document(TITLE, &[annexes::STYLE, STYLE], self.render())
     }
 
     /// Renders the poster as one page of a larger document.
