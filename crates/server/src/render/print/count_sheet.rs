@@ -8,7 +8,7 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::voting::results::paper_count::{CountMethod, SheetData};
 
 use crate::render::print::frame::{Frame, Sheet};
-use crate::render::print::{Document, PAGE_NUMBER_STYLE, report};
+use crate::render::print::{PAGE_NUMBER_STYLE, report};
 
 const TITLE: &str = "纸质选票计票单";
 

@@ -7,7 +7,6 @@ use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::balloting::paper::IssuedPaper;
 
 use super::{Header, postal, render_ballots, short_title, style};
-use crate::render::print::Document;
 use crate::render::print::doors::{describe_further_flat, render_other_flats};
 
 const STYLE: &str = include_str!("../styles/signatures.css");
