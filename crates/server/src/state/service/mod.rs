@@ -27,7 +27,7 @@ use crate::background::checks::ReportCache;
 use crate::background::on_demand::OnDemandJobs;
 use crate::http::call::ReservationQueue;
 use crate::http::cors::AllowedOrigins;
-use crate::outside::gateway::{ProviderSettings, SmsError, SmsSender};
+use crate::outside::gateway::{self, ProviderSettings, SmsError, SmsSender};
 use crate::outside::identity::IdentityService;
 use crate::render::page_files::PageFiles;
 use crate::render::site::Site;
@@ -286,9 +286,7 @@ impl Service {
 
     /// Returns `host[:port]` in lower case. It is part of each log's name.
     pub fn host(&self) -> String {
-        let host =
-            self.public_url.split_once("://").map_or(self.public_url.as_str(), |(_, host)| host);
-        host.to_ascii_lowercase()
+        gateway::host(&self.public_url).to_ascii_lowercase()
     }
 
     pub fn now(&self) -> Timestamp {
