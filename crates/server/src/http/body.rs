@@ -172,7 +172,7 @@ fn explain(bytes: &[u8], path: &Path, describe: DescribeJson) -> HandlerError {
     HandlerError::Body(body_errors::explain(bytes, &json_pointer(path), &schema, components))
 }
 
-/// Rejects JSON that serde would accept but that the API does not allow. Returns the bytes to parse.
+/// Rejects JSON that serde would accept but the API does not allow. Returns the bytes to parse.
 fn check_raw_json(bytes: &[u8]) -> Result<&[u8]> {
     // Windows tools save JSON with a byte order mark, which a parser may ignore (RFC 8259, 8.1).
     let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
