@@ -1,22 +1,24 @@
 //! Request bodies: JSON of limited size, parsed only after the caller's permissions were checked.
 
-use std::future::Future;
 use std::marker::PhantomData;
 use std::pin::Pin;
 use std::time::Duration;
 
+use actix_web::http::header::{AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE};
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
-use serde_path_to_error::Segment;
+use serde_path_to_error::{Path, Segment};
 use utoipa::ToSchema;
 use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::http::body_errors;
+use crate::http::document::endpoint::{self, DescribeJson};
 use crate::http::handler_error::HandlerError;
+use crate::http::headers::header_text;
 use crate::http::middleware;
 use crate::http::problem::{Code, Problem};
 use crate::state::service::Service;
@@ -79,35 +81,21 @@ async fn receive_body(
     mut payload: dev::Payload,
     max_bytes: usize,
 ) -> actix_web::Result<Result<Bytes, Code>> {
-    let is_json =
-        request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(
-            |value| {
-                let media_type = value.split(';').next().unwrap_or("").trim();
-                media_type.eq_ignore_ascii_case("application/json")
-            },
-        );
+    let media_type = header_text(&request, CONTENT_TYPE).split(';').next().unwrap_or("");
+    let is_json = media_type.trim().eq_ignore_ascii_case("application/json");
     let payload = Payload::from_request(&request, &mut payload).await?;
 
-    let permit = match request
-        .app_data::<Data<Service>>()
-        .filter(|service| max_bytes > DEFAULT_MAX_BYTES && needs_permit(&request, service))
+    let mut permit = None;
+    if let Some(service) = request.app_data::<Data<Service>>()
+        && max_bytes > DEFAULT_MAX_BYTES
+        && needs_permit(&request, service)
     {
-        Some(service) => {
-            match service
-                .uploads()
-                .json_body_slots
-                .acquire(
-                    middleware::client_address(&request, service.proxy_count()),
-                    announced_length(&request),
-                )
-                .await
-            {
-                Ok(permit) => Some(permit),
-                Err(code) => return Ok(Err(code)),
-            }
+        let address = middleware::client_address(&request, service.proxy_count);
+        match service.uploads.json_body_slots.acquire(address, announced_length(&request)).await {
+            Ok(slot) => permit = Some(slot),
+            Err(code) => return Ok(Err(code)),
         }
-        None => None,
-    };
+    }
 
     Ok(match timeout(receive_timeout(max_bytes), payload.to_bytes_limited(max_bytes)).await {
         Ok(Ok(Ok(bytes))) if is_json => Ok(match permit {
@@ -124,13 +112,13 @@ async fn receive_body(
 }
 
 pub(crate) fn announced_length(request: &HttpRequest) -> Option<usize> {
-    request.headers().get("content-length")?.to_str().ok()?.parse().ok()
+    header_text(request, CONTENT_LENGTH).parse().ok()
 }
 
 /// Whether the body may be large and the caller has no valid token. Such bodies need a permit, so
 /// they cannot exhaust memory.
 fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
-    let header = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
+    let token = header_text(request, AUTHORIZATION).split_whitespace().nth(1);
     let is_small_body = announced_length(request).is_some_and(|length| length <= DEFAULT_MAX_BYTES);
     let is_valid_token = |token| {
         let tokens = service.tokens();
@@ -141,10 +129,7 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
             })
     };
 
-    !is_small_body
-        && !header("authorization")
-            .and_then(|value| value.split_whitespace().nth(1))
-            .is_some_and(is_valid_token)
+    !is_small_body && !token.is_some_and(is_valid_token)
 }
 
 impl<T: DeserializeOwned + ToSchema, const MAX: usize> Body<T, MAX> {
@@ -169,17 +154,11 @@ impl<T, const MAX: usize> Body<T, MAX> {
 
 /// Parses a JSON body. An error says which fields are invalid, but never includes their values.
 pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
-    // Windows tools save JSON with a byte order mark, which a parser may ignore (RFC 8259, 8.1).
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
-    check_raw_json(bytes)?;
+    let bytes = check_raw_json(bytes)?;
 
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
-    let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
-        let mut components = Vec::new();
-        T::schemas(&mut components);
-        let pointer = json_pointer(error.path());
-        HandlerError::Body(body_errors::explain(bytes, &pointer, &T::schema(), components))
-    })?;
+    let value = serde_path_to_error::deserialize(&mut deserializer)
+        .map_err(|error| explain(bytes, error.path(), endpoint::inline::<T>))?;
 
     deserializer
         .end()
@@ -187,8 +166,17 @@ pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
     Ok(value)
 }
 
-/// Rejects JSON that serde would accept but that the API does not allow.
-fn check_raw_json(bytes: &[u8]) -> Result<()> {
+fn explain(bytes: &[u8], path: &Path, describe: DescribeJson) -> HandlerError {
+    let mut components = Vec::new();
+    let schema = describe(&mut components);
+    HandlerError::Body(body_errors::explain(bytes, &json_pointer(path), &schema, components))
+}
+
+/// Rejects JSON that serde would accept but the API does not allow. Returns the bytes to parse.
+fn check_raw_json(bytes: &[u8]) -> Result<&[u8]> {
+    // Windows tools save JSON with a byte order mark, which a parser may ignore (RFC 8259, 8.1).
+    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+
     // All bodies are objects, but serde also reads a struct from an array of its fields' values.
     if !bytes.trim_ascii_start().starts_with(b"{") {
         return Err(HandlerError::malformed("", ["应为 JSON 对象", "Expected a JSON object"]));
@@ -202,11 +190,11 @@ fn check_raw_json(bytes: &[u8]) -> Result<()> {
         ];
         return Err(HandlerError::malformed("", messages));
     }
-    Ok(())
+    Ok(bytes)
 }
 
 /// Builds a JSON pointer (RFC 6901), stopping at the first key that is unsafe to echo.
-fn json_pointer(path: &serde_path_to_error::Path) -> String {
+fn json_pointer(path: &Path) -> String {
     let parts = path.iter().take(16).map_while(|segment| match segment {
         Segment::Seq { index } => Some(format!("/{index}")),
         Segment::Map { key } if body_errors::is_field_name(key) => Some(format!("/{key}")),

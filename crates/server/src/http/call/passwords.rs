@@ -7,14 +7,13 @@ use yepiao_flows::accounts::password::{self, Password};
 
 use crate::Result;
 use crate::http::call::Call;
-use crate::http::handler_error::HandlerError;
-use crate::http::problem::{Code, Problem};
+use crate::http::problem::Problem;
 use crate::state::transaction;
 
 impl Call {
     /// Returns the hash to store for a new password.
     pub async fn hash_password(&self, new_password: Arc<Password>) -> Result<String, Problem> {
-        let cost = self.service.password_cost();
+        let cost = self.service.password_cost;
         self.run_hashing_job(move |rng| Ok(password::hash(rng, &new_password, cost)?)).await
     }
 
@@ -38,9 +37,6 @@ impl Call {
     {
         let service = self.service.clone();
         let job = move || job(&mut transaction::new_rng(&service)?);
-        let result = self.service.hash_workers().run(job).await;
-        result
-            .unwrap_or(Err(HandlerError::Code(Code::Busy)))
-            .map_err(|failure| self.problem(failure))
+        self.to_value(self.service.hash_workers.run(job).await)
     }
 }

@@ -7,7 +7,6 @@ use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::balloting::paper::IssuedPaper;
 
 use super::{Header, postal, render_ballots, short_title, style};
-use crate::render::print::Document;
 use crate::render::print::doors::{describe_further_flat, render_other_flats};
 
 const STYLE: &str = include_str!("../styles/signatures.css");
@@ -29,7 +28,7 @@ pub fn html_with_lists(
         }
     };
     let styles: [&str; 3] = [&style(), STYLE, postal::style(papers)];
-    Some(Document::new(&header.frame.letterhead, "纸质选票", &styles, body).to_html())
+    Some(header.frame.to_document("纸质选票", &styles, body).to_html())
 }
 
 fn group_by_stairwell(papers: &[IssuedPaper]) -> Vec<Vec<&IssuedPaper>> {
