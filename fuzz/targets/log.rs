@@ -18,8 +18,8 @@ use yepiao::election::log::note::Note;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::log::receipt::Receipt;
 use yepiao::election::log::replay::Replay;
-use yepiao::election::log::rules::{ConflictRule, RevoteRule, Rules};
-use yepiao::election::rules::Identification;
+use yepiao::election::log::rules::Rules;
+use yepiao::election::rules::{Conflict, Identification, Revote};
 use yepiao_fuzz::{Spoil, vector};
 
 #[derive(Debug, Arbitrary)]
@@ -70,8 +70,8 @@ fn honest() -> &'static Honest {
 
 fn replay(paper_prevails: bool, revote: u8) -> Replay {
     Replay::new(Rules {
-        conflict: if paper_prevails { ConflictRule::Paper } else { ConflictRule::FirstValid },
-        revote: [RevoteRule::No, RevoteRule::Once, RevoteRule::UntilClose][usize::from(revote % 3)],
+        conflict: if paper_prevails { Conflict::Paper } else { Conflict::FirstValid },
+        revote: [Revote::No, Revote::Once, Revote::UntilClose][usize::from(revote % 3)],
         electronic: true,
         schedule: honest().opening.closing,
     })

@@ -10,7 +10,8 @@
 mod samples;
 
 use samples::{MINI, event_ends, faults, is_faulty, ours};
-use yepiao::election::archive::{ArchiveFault, FaultClass, Reader, SetupFiles, Timestamp, Writer};
+use yepiao::election::archive::{ArchiveFault, Reader, SetupFiles, Timestamp, Writer};
+use yepiao::election::audit::Check;
 use yepiao::election::count::Count;
 
 #[test]
@@ -55,10 +56,7 @@ fn assert_truncations_are_noticed(archive: &[u8]) {
             // The header alone is well-formed, but contains no election.
             assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
         } else {
-            assert!(
-                found.iter().any(|fault| fault.class() == FaultClass::Bytes),
-                "{length}: {found:?}"
-            );
+            assert!(found.iter().any(|fault| fault.check() == Check::Bytes), "{length}: {found:?}");
         }
     }
 }

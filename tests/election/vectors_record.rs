@@ -24,12 +24,12 @@ use yepiao::election::jws::{self, Purpose, key_id};
 use yepiao::election::log::leaf::{Entry, Leaf, Nonce};
 use yepiao::election::log::opening::Opening;
 use yepiao::election::log::replay::{History, Replay};
-use yepiao::election::log::rules::{ConflictRule, RevoteRule, Rules};
+use yepiao::election::log::rules::Rules;
 use yepiao::election::outcome::{Committee, Subject};
 use yepiao::election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller, check as paper};
 use yepiao::election::parameters::Election;
 use yepiao::election::roll::Totals;
-use yepiao::election::rules::{BlankBallots, Identification, Ranking, RuleSet};
+use yepiao::election::rules::{BlankBallots, Conflict, Identification, Ranking, Revote, RuleSet};
 use yepiao::election::tally::ElectionResult;
 use yepiao::election::weight::Weight;
 
@@ -70,8 +70,8 @@ impl Poll {
     /// The log, extended with this tally sheet if one is given.
     fn history(&self, sheet: Option<Digest>) -> (Vec<Vec<u8>>, History) {
         let rules = Rules {
-            conflict: ConflictRule::Paper,
-            revote: RevoteRule::UntilClose,
+            conflict: Conflict::Paper,
+            revote: Revote::UntilClose,
             electronic: true,
             schedule: self.opening.closing,
         };

@@ -10,7 +10,7 @@ impl_text_enum!(channels::line::Channel {
     Paper = "paper",
     Assisted = "assisted"
 });
-impl_text_enum!(log::rules::ConflictRule {
+impl_text_enum!(rules::Conflict {
     FirstValid = "first_valid",
     Paper = "paper"
 });
@@ -36,7 +36,7 @@ impl_text_enum!(log::opening::Maker {
     Authority = "authority",
     Service = "service"
 });
-impl_text_enum!(log::rules::RevoteRule {
+impl_text_enum!(rules::Revote {
     No = "no",
     Once = "once",
     UntilClose = "until_close"
@@ -69,8 +69,8 @@ text_column!(
     channels::line::Channel,
     log::leaf::State,
     log::opening::Maker,
-    log::rules::ConflictRule,
-    log::rules::RevoteRule,
+    rules::Conflict,
+    rules::Revote,
     rules::Identification
 );
 

@@ -4,20 +4,8 @@ use yepiao_crypto::hash::Digest;
 
 use super::event::{EventKind, Role};
 use super::member::{HeaderField, MAX_MEMBER};
+use crate::audit::Check;
 use crate::json::JsonFault;
-
-/// The four classes of structural fault in an archive. Each has its own line in the audit report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum FaultClass {
-    /// A header, padding, size, timestamp or the end of the file violates the format.
-    Bytes,
-    /// A member's name or a payload reference does not match the digest of the content.
-    Digests,
-    /// An event has the wrong parent or height, or is not canonical JSON.
-    Chain,
-    /// The events or their payloads are out of order.
-    Grammar,
-}
 
 /// A structural fault in an archive.
 ///
@@ -278,7 +266,7 @@ pub enum ArchiveFault {
 
 impl ArchiveFault {
     /// The fault's class, which determines the audit check that fails.
-    pub fn class(&self) -> FaultClass {
+    pub fn check(&self) -> Check {
         match self {
             Self::Read { .. }
             | Self::NotAnArchive
@@ -292,18 +280,16 @@ impl ArchiveFault {
             | Self::Padding { .. }
             | Self::Head { .. }
             | Self::Version { .. }
-            | Self::HeadTime { .. } => FaultClass::Bytes,
+            | Self::HeadTime { .. } => Check::Bytes,
             Self::Digest { .. }
             | Self::Unreferenced { .. }
             | Self::Missing { .. }
             | Self::NoReference { .. }
             | Self::StrayReference { .. }
             | Self::Reference { .. }
-            | Self::CredentialsCertificate { .. } => FaultClass::Digests,
-            Self::EventJson { .. } | Self::Height { .. } | Self::Parent { .. } => FaultClass::Chain,
-            Self::Order { .. } | Self::MemberOrder { .. } | Self::NoSetup { .. } => {
-                FaultClass::Grammar
-            }
+            | Self::CredentialsCertificate { .. } => Check::Digests,
+            Self::EventJson { .. } | Self::Height { .. } | Self::Parent { .. } => Check::Chain,
+            Self::Order { .. } | Self::MemberOrder { .. } | Self::NoSetup { .. } => Check::Grammar,
         }
     }
 }

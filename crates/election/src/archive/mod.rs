@@ -10,7 +10,7 @@
 //!
 //! The reader continues after a fault, because an audit must report every problem. One wrong header
 //! byte must not hide an invalid ballot. Faults are returned with the entries, in four classes
-//! ([`FaultClass`]), and reading stops only if the next member cannot be located. After a break in
+//! ([`ArchiveFault::check`]), and reading stops only if the next member cannot be located. After a break in
 //! the chain, the reader continues from the event that it found, so the break is reported once.
 //!
 //! Headers are checked by rebuilding and comparing them. The independent tool does the same for the
@@ -43,7 +43,7 @@ mod tests;
 mod writer;
 
 pub use event::{Event, EventKind, Role, SizedEncryptedTally};
-pub use fault::{ArchiveFault, FaultClass};
+pub use fault::ArchiveFault;
 pub use group::Payload;
 pub use head::Timestamp;
 pub use member::{HeaderField, MAX_MEMBER};

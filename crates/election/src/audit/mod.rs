@@ -13,6 +13,7 @@
 mod report;
 mod run;
 
+pub(crate) use report::CheckFindings;
 pub use report::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
 pub(crate) use run::{AuditedArchive, audit_alone, audit_pair};
 pub use run::{Progress, audit};

@@ -65,17 +65,24 @@ pub enum Stage {
 
 /// The result of one check.
 #[derive(Debug, Clone)]
-pub struct CheckResult {
+pub struct CheckResult<C = Check, F = Finding> {
     /// Which check.
-    pub check: Check,
+    pub check: C,
     /// Whether it passed.
     pub status: Status,
-    /// The number of members, events, ballots, shares or totals examined.
+    /// The number of things examined, such as files, events, ballots, shares or signatures.
     pub examined: u64,
     /// How many faults were found.
     pub failures: u64,
     /// The first 20 faults.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<F>,
+}
+
+impl<C, F> CheckResult<C, F> {
+    /// Whether the check failed or could not run.
+    pub(crate) const fn invalidates(&self) -> bool {
+        matches!(self.status, Status::Failed | Status::Impossible)
+    }
 }
 
 /// The status of a check.
@@ -214,32 +221,36 @@ pub enum Fault {
 impl Report {
     /// Whether no check failed or was impossible. An archive without a Setup is not valid.
     pub fn is_valid(&self) -> bool {
-        let wrong =
-            |result: &CheckResult| matches!(result.status, Status::Failed | Status::Impossible);
-        self.stage != Stage::Nothing && !self.checks.iter().any(wrong)
+        self.stage != Stage::Nothing && !self.checks.iter().any(CheckResult::invalidates)
     }
 }
 
 /// The findings of one check while the audit runs.
-#[derive(Debug, Default)]
-pub(super) struct CheckFindings {
+#[derive(Debug)]
+pub(crate) struct CheckFindings<F> {
     ran: bool,
     examined: u64,
     failures: u64,
-    findings: Vec<Finding>,
+    findings: Vec<F>,
 }
 
-impl CheckFindings {
+impl<F> Default for CheckFindings<F> {
+    fn default() -> Self {
+        Self { ran: false, examined: 0, failures: 0, findings: Vec::new() }
+    }
+}
+
+impl<F> CheckFindings<F> {
     /// Records that the check ran and examined `count` more things, which may be 0.
-    pub(super) fn examine(&mut self, count: u64) {
+    pub(crate) fn examine(&mut self, count: u64) {
         self.ran = true;
         self.examined = self.examined.saturating_add(count);
     }
 
-    pub(super) fn fail(&mut self, offset: u64, height: Option<u64>, fault: impl Into<Fault>) {
+    pub(crate) fn fail(&mut self, finding: F) {
         self.failures = self.failures.saturating_add(1);
         if self.findings.len() < MAX_FINDINGS {
-            self.findings.push(Finding { offset, height, fault: fault.into() });
+            self.findings.push(finding);
         }
     }
 
@@ -248,21 +259,15 @@ impl CheckFindings {
         self.failures == 0
     }
 
-    /// Builds the result. `reached` is true if the archive has reached the stage that this check
-    /// needs.
-    pub(super) fn close(self, check: Check, reached: bool) -> CheckResult {
-        let status = match (self.failures, self.ran, reached) {
+    /// Builds the result. `reached` is true if the file has reached the stage that the check needs.
+    pub(crate) fn close<C>(self, check: C, reached: bool) -> CheckResult<C, F> {
+        let Self { ran, examined, failures, findings } = self;
+        let status = match (failures, ran, reached) {
             (1.., ..) => Status::Failed,
             (0, true, _) => Status::Passed,
             (0, false, false) => Status::NotReached,
             (0, false, true) => Status::Impossible,
         };
-        CheckResult {
-            check,
-            status,
-            examined: self.examined,
-            failures: self.failures,
-            findings: self.findings,
-        }
+        CheckResult { check, status, examined, failures, findings }
     }
 }

@@ -10,8 +10,8 @@ use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::Check;
-use super::report::{CheckFindings, Fault, Report, Stage, Totals};
-use crate::archive::{Content, Entry, EventKind, FaultClass, Payload, Reader, SizedEncryptedTally};
+use super::report::{CheckFindings, Fault, Finding, Report, Stage, Totals};
+use crate::archive::{Content, Entry, EventKind, Payload, Reader, SizedEncryptedTally};
 use crate::ballot::BallotFault;
 use crate::ballot::check::check_all;
 use crate::ballot_box::{BallotBox, Countable};
@@ -207,7 +207,7 @@ pub(crate) struct SetupBytes {
 struct Audit {
     /// Returned to the caller along with the report.
     facts: Facts,
-    findings: BTreeMap<Check, CheckFindings>,
+    findings: BTreeMap<Check, CheckFindings<Finding>>,
     setup: Option<Setup>,
     last: Option<EventKind>,
     ballots: u64,
@@ -234,7 +234,7 @@ struct Setup {
 }
 
 impl Audit {
-    fn findings_of(&mut self, check: Check) -> &mut CheckFindings {
+    fn findings_of(&mut self, check: Check) -> &mut CheckFindings<Finding> {
         self.findings.entry(check).or_default()
     }
 
@@ -289,14 +289,13 @@ impl Audit {
 
     fn process_entry(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
         for fault in entry.faults {
-            let check = match fault.class() {
-                FaultClass::Bytes => Check::Bytes,
-                FaultClass::Digests => Check::Digests,
-                FaultClass::Chain => Check::Chain,
-                FaultClass::Grammar => Check::Grammar,
-            };
             let height = entry.content.as_ref().map(|content| content.event.height);
-            self.findings_of(check).fail(entry.offset, height, fault);
+            let check = fault.check();
+            self.findings_of(check).fail(Finding {
+                offset: entry.offset,
+                height,
+                fault: fault.into(),
+            });
         }
 
         let Some(Content { event, payload, digest }) = entry.content else { return };
@@ -339,7 +338,7 @@ impl Audit {
     /// Records a fault at the current event.
     fn fail(&mut self, check: Check, fault: impl Into<Fault>) {
         let (offset, height) = self.location;
-        self.findings_of(check).fail(offset, height, fault);
+        self.findings_of(check).fail(Finding { offset, height, fault: fault.into() });
     }
 
     fn process_setup(

@@ -2,8 +2,8 @@
 
 use super::Addendum;
 use crate::log::loss::Loss;
-use crate::log::rules::{ConflictRule, RevoteRule};
 use crate::log::stage::Standing;
+use crate::rules::{Conflict, Revote};
 
 /// What a log shows about its lost entries.
 pub struct LostEntries {
@@ -11,8 +11,8 @@ pub struct LostEntries {
     pub losses: Vec<Loss>,
     /// The index of the `close` entry.
     pub close: Option<u64>,
-    pub revote: RevoteRule,
-    pub conflict: ConflictRule,
+    pub revote: Revote,
+    pub conflict: Conflict,
     /// The surviving ballots of each voter.
     pub voters: Vec<Standing>,
     /// The index on each receipt for a lost ballot, with its voter's surviving ballots.
@@ -49,12 +49,12 @@ impl LostEntries {
     /// a later one to replace it.
     fn could_replace(&self, voter: &Standing, kept: u64) -> bool {
         let may_vote_again = match self.revote {
-            RevoteRule::No => false,
-            RevoteRule::Once => voter.ballots < 2,
-            RevoteRule::UntilClose => true,
+            Revote::No => false,
+            Revote::Once => voter.ballots < 2,
+            Revote::UntilClose => true,
         };
         let is_older = voter.paper.is_none() && voter.last.is_some_and(|index| index < kept);
-        is_older && (may_vote_again || self.conflict == ConflictRule::Paper)
+        is_older && (may_vote_again || self.conflict == Conflict::Paper)
     }
 }
 

@@ -2,30 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::rules;
-
-/// Which vote counts if someone votes both electronically and on paper. The electronic ballot can
-/// never override paper, because an opened paper ballot cannot be withdrawn.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum ConflictRule {
-    /// `first_valid`: if the voter already has a valid ballot, the envelope stays sealed and is not
-    /// logged.
-    FirstValid,
-    /// `paper`: a paper ballot supersedes all of the voter's electronic ballots.
-    Paper,
-}
-
-/// How often a voter may vote electronically. The last ballot counts. Voided ballots are not
-/// included.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum RevoteRule {
-    /// `no`: once only.
-    No,
-    /// `once`: the ballot can be replaced once.
-    Once,
-    /// `until_close`: the ballot can be replaced any number of times.
-    UntilClose,
-}
+use crate::rules::{self, Conflict, Revote};
 
 /// The voting deadline set by the opening, in Unix milliseconds. Deadlines are exclusive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,9 +20,9 @@ pub struct Schedule {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rules {
     /// Which vote counts if someone votes both electronically and on paper.
-    pub conflict: ConflictRule,
+    pub conflict: Conflict,
     /// How often an electronic ballot may be replaced.
-    pub revote: RevoteRule,
+    pub revote: Revote,
     /// Whether this service accepts electronic ballots. If not, they must be cast on the government
     /// platform.
     pub electronic: bool,
@@ -56,15 +33,11 @@ pub struct Rules {
 impl Rules {
     /// The rules of a log, from the rule set and the opening's schedule.
     pub const fn of(rules: &rules::Rules, schedule: Schedule) -> Self {
-        let conflict = match rules.conflict.value {
-            rules::Conflict::FirstValid => ConflictRule::FirstValid,
-            rules::Conflict::Paper => ConflictRule::Paper,
-        };
-        let revote = match rules.revote.value {
-            rules::Revote::No => RevoteRule::No,
-            rules::Revote::Once => RevoteRule::Once,
-            rules::Revote::UntilClose => RevoteRule::UntilClose,
-        };
-        Self { conflict, revote, electronic: rules.takes_electronic_votes(), schedule }
+        Self {
+            conflict: rules.conflict.value,
+            revote: rules.revote.value,
+            electronic: rules.takes_electronic_votes(),
+            schedule,
+        }
     }
 }

@@ -9,7 +9,8 @@ use yepiao_crypto::hash::Digest;
 
 use super::leaf::{Entry, Leaf, State};
 use super::replay::LogProblem;
-use super::rules::{ConflictRule, RevoteRule, Rules};
+use super::rules::Rules;
+use crate::rules::{Conflict, Revote};
 use crate::text::{TextFault, check_line, check_text};
 
 /// The maximum length of a reason, in characters.
@@ -152,9 +153,9 @@ impl Stage {
         }
 
         let max_ballots = match self.rules.revote {
-            RevoteRule::No => 1,
-            RevoteRule::Once => 2,
-            RevoteRule::UntilClose => usize::MAX,
+            Revote::No => 1,
+            Revote::Once => 2,
+            Revote::UntilClose => usize::MAX,
         };
         match voter.last {
             Some(last) if voter.ballots >= max_ballots => Err(LogProblem::Revote(last)),
@@ -167,8 +168,8 @@ impl Stage {
             return Err(LogProblem::PaperAgain(paper));
         }
         match (self.rules.conflict, voter.last) {
-            (ConflictRule::FirstValid, Some(ballot)) => Err(LogProblem::PaperAfterBallot(ballot)),
-            (ConflictRule::FirstValid, None) | (ConflictRule::Paper, _) => Ok(()),
+            (Conflict::FirstValid, Some(ballot)) => Err(LogProblem::PaperAfterBallot(ballot)),
+            (Conflict::FirstValid, None) | (Conflict::Paper, _) => Ok(()),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use yepiao_crypto::hash::Digest;
 
-use super::item::{Candidate, CommitteeItem, CommitteeVote, Scope};
+use super::item::{Candidate, CommitteeItem, Scope};
 use super::{Agenda, AgendaFault, AgendaItem, check_additions};
 use crate::log::opening::Opening;
 use crate::parameters::{MAX_BALLOT, Parameters};
@@ -202,7 +202,7 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
             ));
         }
 
-        if item.vote != CommitteeVote::from(rules.candidate_vote.value) {
+        if item.vote != rules.candidate_vote.value {
             return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
         }
     }

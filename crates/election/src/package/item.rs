@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
 use crate::outcome::Committee;
-use crate::rules::{CandidateVote, Formation, Rules};
+use crate::rules::{Formation, Rules};
 
 /// A committee election (民法典 278 (3)).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,15 +44,6 @@ pub enum CommitteeVote {
     UpToSeats,
     /// Voters vote for, vote against or abstain on each candidate.
     Each,
-}
-
-impl From<CandidateVote> for CommitteeVote {
-    fn from(rule: CandidateVote) -> Self {
-        match rule {
-            CandidateVote::UpToSeats => Self::UpToSeats,
-            CandidateVote::Each => Self::Each,
-        }
-    }
 }
 
 /// A candidate's public profile, provided with their consent. It has only the fields that customary

@@ -8,16 +8,13 @@ use super::check::RecordCheck;
 use super::edition::RecordFormat;
 use super::fault::RecordFault;
 use super::remarks::Remarks;
-use crate::audit::{Report, Status};
+use crate::audit::{CheckFindings, CheckResult, Report, Status};
 use crate::channels::public_turnout::PublicParticipation;
 use crate::channels::turnout::Participation;
 use crate::head_counts::Edition;
 use crate::log::closing::Statement;
 use crate::log::opening::Opening;
 use crate::log::replay::{Cancellation, LoggedVoid};
-
-/// The maximum number of findings stored per check. Any further ones are only counted.
-const MAX_FINDINGS: usize = 20;
 
 /// The stage that the poll had reached when the record was made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -94,19 +91,7 @@ pub struct LogCounts {
 }
 
 /// The result of one check.
-#[derive(Debug, Clone)]
-pub struct RecordCheckResult {
-    /// The check that was run.
-    pub check: RecordCheck,
-    /// Whether it passed.
-    pub status: Status,
-    /// The number of items examined, such as files, leaves, ballots or signatures.
-    pub examined: u64,
-    /// How many faults were found.
-    pub failures: u64,
-    /// The first few faults.
-    pub findings: Vec<RecordFinding>,
-}
+pub type RecordCheckResult = CheckResult<RecordCheck, RecordFinding>;
 
 /// A fault and its file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -120,10 +105,8 @@ pub struct RecordFinding {
 impl RecordReport {
     /// Whether no check failed or was impossible, in the record and in both archives.
     pub fn is_valid(&self) -> bool {
-        let has_failed = |result: &RecordCheckResult| {
-            matches!(result.status, Status::Failed | Status::Impossible)
-        };
-        self.archives.iter().all(Report::is_valid) && !self.checks.iter().any(has_failed)
+        self.archives.iter().all(Report::is_valid)
+            && !self.checks.iter().any(CheckResult::invalidates)
     }
 
     /// Whether the zip fails its own header or checksum checks. A corrupted download causes this,
@@ -140,30 +123,17 @@ impl RecordReport {
 
 /// The findings of all checks while the audit runs.
 #[derive(Debug, Default)]
-pub(super) struct RecordFindings(BTreeMap<RecordCheck, CheckFindings>);
-
-#[derive(Debug, Default)]
-struct CheckFindings {
-    ran: bool,
-    examined: u64,
-    failures: u64,
-    findings: Vec<RecordFinding>,
-}
+pub(super) struct RecordFindings(BTreeMap<RecordCheck, CheckFindings<RecordFinding>>);
 
 impl RecordFindings {
     /// Records that the check ran and examined `count` more things, which may be 0.
     pub(super) fn examine(&mut self, check: RecordCheck, count: usize) {
-        let found = self.0.entry(check).or_default();
-        found.ran = true;
-        found.examined = found.examined.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
+        self.0.entry(check).or_default().examine(u64::try_from(count).unwrap_or(u64::MAX));
     }
 
     pub(super) fn fail(&mut self, check: RecordCheck, file: &str, fault: impl Into<RecordFault>) {
-        let found = self.0.entry(check).or_default();
-        found.failures = found.failures.saturating_add(1);
-        if found.findings.len() < MAX_FINDINGS {
-            found.findings.push(RecordFinding { file: file.to_owned(), fault: fault.into() });
-        }
+        let finding = RecordFinding { file: file.to_owned(), fault: fault.into() };
+        self.0.entry(check).or_default().fail(finding);
     }
 
     /// Builds the results. `reached` says whether a check applies at the record's stage.
@@ -171,17 +141,7 @@ impl RecordFindings {
         &mut self,
         reached: impl Fn(RecordCheck) -> bool,
     ) -> Vec<RecordCheckResult> {
-        let ran = |check: RecordCheck| {
-            let CheckFindings { ran, examined, failures, findings } =
-                self.0.remove(&check).unwrap_or_default();
-            let status = match (failures, ran, reached(check)) {
-                (1.., ..) => Status::Failed,
-                (0, true, _) => Status::Passed,
-                (0, false, false) => Status::NotReached,
-                (0, false, true) => Status::Impossible,
-            };
-            RecordCheckResult { check, status, examined, failures, findings }
-        };
-        RecordCheck::ALL.into_iter().map(ran).collect()
+        let close = |check| self.0.remove(&check).unwrap_or_default().close(check, reached(check));
+        RecordCheck::ALL.into_iter().map(close).collect()
     }
 }

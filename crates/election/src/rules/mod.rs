@@ -36,7 +36,7 @@ pub use places::{list_place_files, list_places};
 pub use profile::{BuiltIn, RuleSet, Rules, RulesFault};
 pub use text::widen as widen_rules;
 pub use values::{
-    Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, DayUnit,
-    Extension, Identification, LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking,
-    Retention, Revote, Ruled, Seats, TieRule, Window,
+    Alternates, Basis, BlankBallots, ChairBody, Channel, Conflict, DayUnit, Extension,
+    Identification, LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking, Retention,
+    Revote, Ruled, Seats, TieRule, Window,
 };

@@ -10,10 +10,11 @@ use super::calendar::Calendar;
 use super::check;
 use super::formation::Formation;
 use super::values::{
-    Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, Extension,
-    Identification, LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking, Retention,
-    Revote, Ruled, Seats, TieRule, Window,
+    Alternates, Basis, BlankBallots, ChairBody, Channel, Conflict, Extension, Identification,
+    LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking, Retention, Revote, Ruled,
+    Seats, TieRule, Window,
 };
+use crate::package::CommitteeVote;
 
 /// All rules, each with its source. Every key is required, and unknown keys are rejected.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -50,7 +51,7 @@ pub struct Rules {
     /// Alternates of the committee.
     pub alternates: Ruled<Alternates>,
     /// The voting method for candidates.
-    pub candidate_vote: Ruled<CandidateVote>,
+    pub candidate_vote: Ruled<CommitteeVote>,
     /// How candidates with a majority are ranked.
     pub ranking: Ruled<Ranking>,
     /// How a tie is decided.

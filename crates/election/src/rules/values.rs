@@ -195,17 +195,19 @@ pub enum Channel {
     OfficialOnly,
 }
 
-/// Which ballot counts if a voter used both channels.
+/// Which ballot counts if a voter used both channels. The electronic ballot can never override
+/// paper, because an opened paper ballot cannot be withdrawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Conflict {
-    /// The first valid one.
+    /// If the voter already has a valid ballot, the envelope stays sealed and is not logged.
     FirstValid,
-    /// The paper ballot.
+    /// A paper ballot supersedes all of the voter's electronic ballots.
     Paper,
 }
 
-/// Whether a voter may vote electronically again.
+/// Whether a voter may vote electronically again. The last ballot counts. Voided ballots are not
+/// included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Revote {
@@ -263,14 +265,4 @@ pub struct Retention {
     pub after_term: u16,
     /// Years after the result.
     pub after_result: u16,
-}
-
-/// The voting method for a committee election (protocol.md Part I section 3).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum CandidateVote {
-    /// Voters choose up to one candidate per seat.
-    UpToSeats,
-    /// Voters vote for, vote against or abstain on each candidate.
-    Each,
 }

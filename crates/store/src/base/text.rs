@@ -23,8 +23,7 @@ mod tests {
     use yepiao_election::channels::line::Channel;
     use yepiao_election::log::leaf::State;
     use yepiao_election::log::opening::Maker;
-    use yepiao_election::log::rules::{ConflictRule, RevoteRule};
-    use yepiao_election::rules::Identification;
+    use yepiao_election::rules::{Conflict, Identification, Revote};
     use yepiao_enums::TextEnum;
 
     use crate::Connection;
@@ -104,8 +103,8 @@ mod tests {
             ("raisers.kind", words::<crate::owners::raiser::StatementKind>(&[])),
             ("issues.state", words::<crate::governance::issue::IssueState>(&[])),
             ("late_owners.state", words::<crate::voting::late_owner::LateOwnerState>(&[])),
-            ("logs.conflict", words::<ConflictRule>(&[])),
-            ("logs.revote", words::<RevoteRule>(&[])),
+            ("logs.conflict", words::<Conflict>(&[])),
+            ("logs.revote", words::<Revote>(&[])),
             ("logs.state", words::<State>(&[])),
             ("meetings.state", words::<crate::governance::meeting::MeetingState>(&[])),
             ("duty_ticks.party", words::<crate::governance::duty_tick::DutyHolder>(&[])),

@@ -6,7 +6,7 @@ use std::ops::Range;
 use diesel::dsl::exists;
 use diesel::sql_types::{Array, BigInt, Bool, Nullable, Text};
 use yepiao_election::log::leaf::State as LogState;
-use yepiao_election::log::rules::{ConflictRule, RevoteRule};
+use yepiao_election::rules::{Conflict, Revote};
 
 use crate::StoreError;
 use crate::base::clock::Watch;
@@ -31,9 +31,9 @@ pub struct Log {
     /// The election's fingerprint φ.
     pub phi: String,
     /// The rule that applies if a voter votes both on paper and electronically.
-    pub conflict: ConflictRule,
+    pub conflict: Conflict,
     /// The rule that says whether a voter may vote again.
-    pub revote: RevoteRule,
+    pub revote: Revote,
     /// Whether electronic ballots are accepted.
     pub electronic: bool,
     /// End of the voting.

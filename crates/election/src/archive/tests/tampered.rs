@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::archive::ArchiveFault as Fault;
+use crate::audit::Check;
 
 /// Returns the sample archive's members: the head (0), setup (1–5), three ballots (6–11),
 /// `EndBallots` (12), the tally (13–15), two partial decryptions (16–21) and the result (22–23).
@@ -343,7 +344,7 @@ fn grammar_faults(kinds: &[EventKind]) -> Vec<Fault> {
         chain.advance(&event, digest);
     }
 
-    faults(&out).into_iter().filter(|fault| fault.class() == FaultClass::Grammar).collect()
+    faults(&out).into_iter().filter(|fault| fault.check() == Check::Grammar).collect()
 }
 
 #[test]

@@ -10,13 +10,14 @@ use crate::archive::Timestamp;
 use crate::json::JsonFault;
 use crate::log::leaf::{Entry, Leaf, Nonce, State};
 use crate::log::replay::*;
-use crate::log::rules::{ConflictRule, RevoteRule, Rules, Schedule};
+use crate::log::rules::{Rules, Schedule};
 use crate::log::tree;
+use crate::rules::{Conflict, Revote};
 
 const END: u64 = 1_000_000;
 const RULES: Rules = Rules {
-    conflict: ConflictRule::FirstValid,
-    revote: RevoteRule::UntilClose,
+    conflict: Conflict::FirstValid,
+    revote: Revote::UntilClose,
     electronic: true,
     schedule: Schedule { at: END, extend_until: None },
 };
@@ -82,7 +83,7 @@ fn counting(history: &History) -> Vec<u64> {
 
 #[test]
 fn replay_determines_which_ballots_count() {
-    let rules = Rules { conflict: ConflictRule::Paper, ..RULES };
+    let rules = Rules { conflict: Conflict::Paper, ..RULES };
     let sha256 = Digest([7; 32]);
     let entries = [
         open(),
@@ -234,7 +235,7 @@ fn voiding_and_cancelling_require_a_reason() {
 
 #[test]
 fn replay_reports_the_status_of_each_ballot() {
-    let rules = Rules { conflict: ConflictRule::Paper, ..RULES };
+    let rules = Rules { conflict: Conflict::Paper, ..RULES };
     let entries = [
         open(),
         ballot(0, 1),
@@ -298,16 +299,16 @@ fn rejects_voting_entries_after_cancellation() {
 fn revoting_is_limited_by_the_rule_set() {
     let entries = || [open(), ballot(0, 1), ballot(0, 2), ballot(0, 3), ballot(1, 4)];
     for (revote, faults, counts) in [
-        (RevoteRule::No, vec![(2, LogProblem::Revote(1)), (3, LogProblem::Revote(1))], [1, 4]),
-        (RevoteRule::Once, vec![(3, LogProblem::Revote(2))], [2, 4]),
-        (RevoteRule::UntilClose, vec![], [3, 4]),
+        (Revote::No, vec![(2, LogProblem::Revote(1)), (3, LogProblem::Revote(1))], [1, 4]),
+        (Revote::Once, vec![(3, LogProblem::Revote(2))], [2, 4]),
+        (Revote::UntilClose, vec![], [3, 4]),
     ] {
         let rules = Rules { revote, ..RULES };
         assert_eq!(problems(rules, entries()), faults);
         assert_eq!(counting(&read(rules, entries())), counts);
     }
 
-    let no = Rules { revote: RevoteRule::No, ..RULES };
+    let no = Rules { revote: Revote::No, ..RULES };
     let history = read(no, [open(), ballot(0, 1), void(1), ballot(0, 2)]);
     assert_eq!(
         (history.faults.len(), counting(&history)),
@@ -327,7 +328,7 @@ fn conflict_rule_decides_between_paper_and_electronic_ballots() {
     assert_eq!(problems(RULES, after()), [(2, LogProblem::PaperAfterBallot(1))]);
     assert_eq!(counting(&read(RULES, after())), [3]);
 
-    let prevails = Rules { conflict: ConflictRule::Paper, ..RULES };
+    let prevails = Rules { conflict: Conflict::Paper, ..RULES };
     assert_eq!(problems(prevails, after()), [(3, LogProblem::BallotAfterPaper(2))]);
     assert!(counting(&read(prevails, after())).is_empty());
 
@@ -459,14 +460,14 @@ fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
                     |(_, e)| matches!(e, Entry::Ballot { sha256: other, .. } if other == sha256),
                 );
                 let is_within_limit = match rules.revote {
-                    RevoteRule::No => live(credential) == 0,
-                    RevoteRule::Once => live(credential) <= 1,
-                    RevoteRule::UntilClose => true,
+                    Revote::No => live(credential) == 0,
+                    Revote::Once => live(credential) <= 1,
+                    Revote::UntilClose => true,
                 };
                 !closed && !same && is_within_limit && !on_paper(credential)
             }
             Entry::Paper { credential } => {
-                let sealed = rules.conflict == ConflictRule::FirstValid && live(credential) > 0;
+                let sealed = rules.conflict == Conflict::FirstValid && live(credential) > 0;
                 !closed && !sealed && !on_paper(credential)
             }
             Entry::Void { voided, .. } => {
@@ -526,11 +527,11 @@ fn cancelled() -> Entry {
 proptest! {
     #[test]
     fn replay_matches_the_reference_model(
-        conflict in prop_oneof![Just(ConflictRule::FirstValid), Just(ConflictRule::Paper)],
+        conflict in prop_oneof![Just(Conflict::FirstValid), Just(Conflict::Paper)],
         revote in prop_oneof![
-            Just(RevoteRule::No),
-            Just(RevoteRule::Once),
-            Just(RevoteRule::UntilClose)
+            Just(Revote::No),
+            Just(Revote::Once),
+            Just(Revote::UntilClose)
         ],
         mut entries in prop::collection::vec(any_entry(), 0..30),
         begun in prop::bool::weighted(0.9),

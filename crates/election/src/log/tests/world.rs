@@ -18,8 +18,9 @@ use crate::log::leaf::{Entry, Leaf, Nonce, State};
 use crate::log::note::{KeyKind, NoteSigner};
 use crate::log::opening::{Cosigner, Credentials, Keys, Maker, Materials, Opening};
 use crate::log::replay::{History, Replay};
-use crate::log::rules::{ConflictRule, RevoteRule, Rules, Schedule};
+use crate::log::rules::{Rules, Schedule};
 use crate::parameters::{Election, Parameters, Question};
+use crate::rules::{Conflict, Revote};
 use crate::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trustees};
 
 pub(super) const UUID: &str = "oX3JHbEwRLoXJh1oX3JHbE";
@@ -28,8 +29,8 @@ pub(super) const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";
 pub(super) const END: u64 = 1_795_375_800_000;
 pub(super) const EXTENDED: u64 = END + 3_600_000;
 pub(super) const RULES: Rules = Rules {
-    conflict: ConflictRule::Paper,
-    revote: RevoteRule::UntilClose,
+    conflict: Conflict::Paper,
+    revote: Revote::UntilClose,
     electronic: true,
     schedule: Schedule { at: END, extend_until: Some(EXTENDED) },
 };

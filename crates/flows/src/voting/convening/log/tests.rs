@@ -9,9 +9,9 @@ use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::State;
 use yepiao_election::log::note::{KeyKind, Note, NoteKey, NoteSigner};
 use yepiao_election::log::replay::{Fate, Replay};
-use yepiao_election::log::rules::{ConflictRule, RevoteRule, Schedule};
+use yepiao_election::log::rules::Schedule;
 use yepiao_election::log::tree::{verify_consistency, verify_inclusion};
-use yepiao_election::rules::Identification;
+use yepiao_election::rules::{Conflict, Identification, Revote};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
 use yepiao_store::{Connection, Timestamp, migrate};
@@ -24,8 +24,8 @@ use crate::{Context, Error, Refusal};
 
 const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";
 const RULES: Rules = Rules {
-    conflict: ConflictRule::Paper,
-    revote: RevoteRule::Once,
+    conflict: Conflict::Paper,
+    revote: Revote::Once,
     electronic: true,
     schedule: Schedule { at: 10_000, extend_until: Some(20_000) },
 };
