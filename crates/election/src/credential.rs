@@ -13,6 +13,7 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use super::count::Count;
 use super::json::{self, JsonFault};
 use super::parameters::BASE58;
+use crate::weight::Weight;
 
 /// A private credential: 22 characters of Base58 written `XXXXX-XXXXXX-XXXXX-XXXXXX`. Anyone who
 /// has it can vote.
@@ -249,6 +250,11 @@ impl CredentialList {
     pub fn find(&self, point: &Encoding) -> Option<(usize, Credential)> {
         let position = *self.positions.get(point)?;
         Some((position, *self.entries.get(position)?))
+    }
+
+    /// The weight of one listed voter, if this is the list of areas.
+    pub(crate) fn weigh(&self, point: &Encoding) -> Option<Weight> {
+        Some(Weight { people: 1, area: self.find(point)?.1.weight })
     }
 
     /// The sum of all weights, at most 2^63 − 1.

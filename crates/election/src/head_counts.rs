@@ -43,7 +43,7 @@ impl<T: DeserializeOwned> InHeadCounts<T> {
     pub fn of(exact: &impl Serialize) -> Result<Self, JsonFault> {
         serde_json::to_value(exact)
             .and_then(Self::deserialize)
-            .map_err(|error| JsonFault::Shape { path: ".".into(), reason: error.to_string() })
+            .map_err(|error| JsonFault::at(".", error))
     }
 }
 

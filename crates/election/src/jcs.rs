@@ -28,7 +28,7 @@ pub fn to_jcs<T: Serialize>(value: &T) -> Result<Vec<u8>, JsonFault> {
     let canonical = Canonical { text: &text, open: Vec::new() };
     value
         .serialize(&mut Serializer::with_formatter(Text(&text), canonical))
-        .map_err(|error| shape(error.to_string()))?;
+        .map_err(|error| JsonFault::at(".", error))?;
     Ok(text.into_inner())
 }
 
@@ -231,10 +231,6 @@ fn to_sort_key(written: &[u8]) -> io::Result<Cow<'_, [u8]>> {
     Ok(Cow::Owned(key))
 }
 
-fn shape(reason: String) -> JsonFault {
-    JsonFault::Shape { path: ".".into(), reason }
-}
-
 /// Reads a file with one document on each line, each ended by a line feed. Stops at the first
 /// fault.
 pub(super) fn parse_lines<T>(
@@ -245,18 +241,25 @@ pub(super) fn parse_lines<T>(
         let at = |path: &str| {
             if path == "." { format!("line {number}") } else { format!("line {number}.{path}") }
         };
-        let text = text
-            .strip_suffix(b"\n")
-            .ok_or_else(|| JsonFault::Shape { path: at("."), reason: "no line feed".into() })?;
+        let text =
+            text.strip_suffix(b"\n").ok_or_else(|| JsonFault::at(at("."), "no line feed"))?;
         parse(text).map_err(|fault| match fault {
-            JsonFault::Shape { path, reason } => JsonFault::Shape { path: at(&path), reason },
-            JsonFault::NotCanonical { .. } => {
-                JsonFault::Shape { path: at("."), reason: fault.to_string() }
-            }
+            JsonFault::Shape { path, reason } => JsonFault::at(at(&path), reason),
+            JsonFault::NotCanonical { .. } => JsonFault::at(at("."), fault),
         })
     };
 
     (1..).zip(bytes.split_inclusive(|byte| *byte == b'\n')).map(read).collect()
+}
+
+/// Writes each item as one line of canonical JSON.
+pub(crate) fn write_lines<T: Serialize>(items: &[T]) -> Result<Vec<u8>, JsonFault> {
+    let mut bytes = Vec::new();
+    for item in items {
+        bytes.extend(to_jcs(item)?);
+        bytes.push(b'\n');
+    }
+    Ok(bytes)
 }
 
 #[cfg(test)]

@@ -32,6 +32,13 @@ pub enum JsonFault {
     },
 }
 
+impl JsonFault {
+    /// A fault in the value at `path`, which is `.` for the whole document.
+    pub(crate) fn at(path: impl Into<String>, reason: impl ToString) -> Self {
+        Self::Shape { path: path.into(), reason: reason.to_string() }
+    }
+}
+
 /// Parses `bytes`, rejecting them unless they are canonical JSON.
 pub fn from_canonical<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<T, JsonFault> {
     reread(bytes, |value| {
@@ -64,12 +71,11 @@ pub(super) fn reread<T: DeserializeOwned>(
 pub(super) fn shape_fault<T: DeserializeOwned>(bytes: &[u8]) -> JsonFault {
     let mut parser = serde_json::Deserializer::from_slice(bytes);
     match serde_path_to_error::deserialize::<_, T>(&mut parser) {
-        Err(error) => JsonFault::Shape {
-            path: shown(&error.path().to_string()),
-            reason: shown(&error.inner().to_string()),
-        },
+        Err(error) => {
+            JsonFault::at(shown(&error.path().to_string()), shown(&error.inner().to_string()))
+        }
         // The value itself is valid, but more text follows it.
-        Ok(_) => JsonFault::Shape { path: ".".into(), reason: "trailing characters".into() },
+        Ok(_) => JsonFault::at(".", "trailing characters"),
     }
 }
 
@@ -112,13 +118,12 @@ pub fn to_canonical<T: Serialize>(value: &T) -> Result<Vec<u8>, JsonFault> {
 
 fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) -> Result<(), JsonFault> {
     let written = value.serialize(&mut Serializer::with_formatter(bytes, Canonical));
-    written.map_err(|error| JsonFault::Shape { path: ".".into(), reason: error.to_string() })
+    written.map_err(|error| JsonFault::at(".", error))
 }
 
 /// Like [`to_canonical`], but leaves no copy of a secret value in freed memory.
 pub fn to_canonical_secret<T: Serialize>(value: &T) -> Result<Zeroizing<Vec<u8>>, JsonFault> {
-    let fault =
-        |error: serde_json::Error| JsonFault::Shape { path: ".".into(), reason: error.to_string() };
+    let fault = |error: serde_json::Error| JsonFault::at(".", error);
 
     // Measure the output first, so that the buffer is never reallocated.
     let mut length = ByteCounter(0);
@@ -135,7 +140,7 @@ pub fn from_canonical_secret<T: Serialize + DeserializeOwned>(
     bytes: &[u8],
 ) -> Result<T, JsonFault> {
     // Omit the path and reason, because the parser's message could quote the secret.
-    let shape = || JsonFault::Shape { path: ".".into(), reason: "unexpected format".into() };
+    let shape = || JsonFault::at(".", "unexpected format");
     let value = serde_json::from_slice::<T>(bytes).map_err(|_| shape())?;
     let canonical = to_canonical_secret(&value)?;
     if canonical.as_slice() == bytes { Ok(value) } else { Err(shape()) }

@@ -145,10 +145,7 @@ impl Election {
             return Err(ParametersFault::MinAboveMax(index));
         }
 
-        let size = |q: &Question| {
-            u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
-        };
-        let size = parameters.questions.iter().map(size).fold(0, u64::saturating_add);
+        let size = measure_ballot(&parameters.questions);
         if size > MAX_BALLOT {
             return Err(ParametersFault::TooLarge(size));
         }
@@ -186,13 +183,17 @@ impl Election {
 /// The characters of Base58: no 0, O, I, l.
 pub(crate) const BASE58: &[u8; 58] = b"123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
-fn is_base58(text: &str) -> bool {
-    text.bytes().all(|byte| BASE58.contains(&byte))
-}
-
 /// Whether the text can be the uuid of an election.
 pub(super) fn is_uuid(text: &str) -> bool {
-    text.len() >= 14 && is_base58(text)
+    text.len() >= 14 && text.bytes().all(|byte| BASE58.contains(&byte))
+}
+
+/// The number of ciphertexts and overall proof branches in a ballot, which [`MAX_BALLOT`] limits.
+pub(crate) fn measure_ballot(questions: &[Question]) -> u64 {
+    let size = |q: &Question| {
+        u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
+    };
+    questions.iter().map(size).fold(0, u64::saturating_add)
 }
 
 #[cfg(test)]

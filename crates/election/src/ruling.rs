@@ -12,7 +12,7 @@ use yepiao_crypto::hash::Digest;
 
 use crate::certificate::{CountedItem, DecideFault, Decision, Totals};
 use crate::disclosure::Facts;
-use crate::jcs::{from_jcs, parse_lines, to_jcs};
+use crate::jcs::{from_jcs, parse_lines, to_jcs, write_lines};
 use crate::json::JsonFault;
 use crate::jws::{self, JwsFault, Purpose};
 use crate::log::opening::Opening;
@@ -250,10 +250,5 @@ pub fn parse(bytes: &[u8]) -> Result<Vec<Ruling>, JsonFault> {
 
 /// Writes `rulings.jsonl`.
 pub fn to_bytes(rulings: &[Ruling]) -> Result<Vec<u8>, JsonFault> {
-    let mut bytes = Vec::new();
-    for ruling in rulings {
-        bytes.extend(to_jcs(ruling)?);
-        bytes.push(b'\n');
-    }
-    Ok(bytes)
+    write_lines(rulings)
 }

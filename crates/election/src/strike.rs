@@ -11,7 +11,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::jcs::{from_jcs, parse_lines, to_jcs};
+use super::jcs::{from_jcs, parse_lines, to_jcs, write_lines};
 use super::json::JsonFault;
 use super::language::Language::{self, Chinese, English};
 use super::text::check_line;
@@ -90,21 +90,14 @@ impl Strike {
     /// Reads the document.
     pub fn parse(bytes: &[u8]) -> Result<Self, JsonFault> {
         let strike: Self = from_jcs(bytes)?;
-        let fault =
-            |path: &str, reason: String| Err(JsonFault::Shape { path: path.into(), reason });
         if strike.format != FORMAT {
-            return fault("format", format!("not {FORMAT}"));
+            return Err(JsonFault::at("format", format!("not {FORMAT}")));
         }
-
-        let reason =
-            strike.reason.as_deref().map_or(Ok(()), |reason| check_line(reason, MAX_REASON));
-        for (path, checked) in
-            [("reason", reason), ("authority", check_line(&strike.authority, MAX_AUTHORITY))]
-        {
-            if let Err(error) = checked {
-                return fault(path, error.to_string());
-            }
+        if let Some(reason) = &strike.reason {
+            check_line(reason, MAX_REASON).map_err(|fault| JsonFault::at("reason", fault))?;
         }
+        check_line(&strike.authority, MAX_AUTHORITY)
+            .map_err(|fault| JsonFault::at("authority", fault))?;
         Ok(strike)
     }
 
@@ -127,12 +120,7 @@ pub fn parse(bytes: &[u8]) -> Result<Vec<Strike>, JsonFault> {
 
 /// The bytes of `strikes.jsonl`.
 pub fn to_bytes(strikes: &[Strike]) -> Result<Vec<u8>, JsonFault> {
-    let mut bytes = Vec::new();
-    for strike in strikes {
-        bytes.extend(strike.to_bytes()?);
-        bytes.push(b'\n');
-    }
-    Ok(bytes)
+    write_lines(strikes)
 }
 
 #[cfg(test)]

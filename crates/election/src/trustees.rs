@@ -10,7 +10,6 @@
 //! exceed n / 2, and checks this during key generation and when auditing a whole record.
 
 use serde::de::{self, SeqAccess, Visitor};
-use serde::ser::SerializeTuple;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use yepiao_crypto::group::{Encoding, NotAPoint, Point, Scalar};
 use yepiao_crypto::hash::Transcript;
@@ -451,18 +450,10 @@ fn is_signed(message: &str, sender: &Point, proof: &Proof) -> bool {
 
 impl Serialize for Item {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut pair = serializer.serialize_tuple(2)?;
         match self {
-            Self::Single(key) => {
-                pair.serialize_element("Single")?;
-                pair.serialize_element(key)?;
-            }
-            Self::Pedersen(joint) => {
-                pair.serialize_element("Pedersen")?;
-                pair.serialize_element(joint)?;
-            }
+            Self::Single(key) => ("Single", key).serialize(serializer),
+            Self::Pedersen(joint) => ("Pedersen", joint).serialize(serializer),
         }
-        pair.end()
     }
 }
 

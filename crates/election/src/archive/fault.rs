@@ -265,7 +265,7 @@ pub enum ArchiveFault {
 }
 
 impl ArchiveFault {
-    /// The fault's class, which determines the audit check that fails.
+    /// The audit check that this fault fails.
     pub fn check(&self) -> Check {
         match self {
             Self::Read { .. }

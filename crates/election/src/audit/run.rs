@@ -486,21 +486,15 @@ impl Audit {
             self.findings_of(Check::EncryptedTally).examine(length(&recomputed.concat()));
         }
 
-        if let Some(SizedEncryptedTally {
-            num_tallied: stated,
-            total_weight: Count(stated_weight),
-            ..
-        }) = sized
-        {
+        if let Some(sized) = sized {
+            let stated = sized.num_tallied;
             self.findings_of(Check::TallySize).examine(2);
             if stated != voters {
                 faults.push((Check::TallySize, Fault::NumTallied { stated, counted: voters }));
             }
-            if stated_weight != weight {
-                faults.push((
-                    Check::TallySize,
-                    Fault::TotalWeight { stated: stated_weight, counted: weight },
-                ));
+            let Count(stated) = sized.total_weight;
+            if stated != weight {
+                faults.push((Check::TallySize, Fault::TotalWeight { stated, counted: weight }));
             }
         }
 
@@ -559,13 +553,11 @@ impl Audit {
         let numbers = |result: &ElectionResult| {
             result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
         };
-        let (Some(setup), Some(tally)) = (&self.setup, &self.published) else {
+        // An invalid trustee list has already been reported and cannot be used to decrypt.
+        let setup = self.setup.as_ref().filter(|setup| setup.trustees.joint_key().is_some());
+        let (Some(setup), Some(tally)) = (setup, &self.published) else {
             return published.as_ref().map(|result| Totals::Published(numbers(result)));
         };
-        // An invalid trustee list has already been reported and cannot be used to decrypt.
-        if setup.trustees.joint_key().is_none() {
-            return published.as_ref().map(|result| Totals::Published(numbers(result)));
-        }
 
         let groups = length(setup.trustees.groups());
         let surplus = check_surplus(&setup.trustees, &self.shares);

@@ -111,7 +111,7 @@ impl DecodedBallot {
         digest: Digest,
         decode: impl Fn(&Encoding) -> Result<Point, NotAPoint>,
     ) -> Result<Self, BallotFault> {
-        let points = read_points_by(election, &ballot, decode)?;
+        let points = read_points(election, &ballot, decode)?;
         check_nonzero_randomness(&ballot)?;
         Ok(Self { ballot, digest, points })
     }
@@ -126,15 +126,7 @@ impl DecodedBallot {
     }
 }
 
-/// The ciphertexts as points of the group.
 pub(super) fn read_points(
-    election: &Election,
-    ballot: &Ballot,
-) -> Result<Vec<Points>, BallotFault> {
-    read_points_by(election, ballot, Encoding::decode)
-}
-
-fn read_points_by(
     election: &Election,
     ballot: &Ballot,
     decode: impl Fn(&Encoding) -> Result<Point, NotAPoint>,

@@ -95,7 +95,7 @@ impl Hints {
     pub fn of_ballot(election: &Election, bytes: &[u8]) -> Result<Self, BallotFault> {
         let ballot = Ballot::parse(bytes)?;
         check_shape(election, &ballot)?;
-        let points = read_points(election, &ballot)?;
+        let points = read_points(election, &ballot, Encoding::decode)?;
         let claims = claims::of_ballot(election, &ballot, &encode_sums(&points));
 
         let mut all = Vec::new();
@@ -275,11 +275,13 @@ struct Equation {
 }
 
 /// Why a ballot was removed from the batch.
+#[derive(Debug, thiserror::Error)]
+#[error(transparent)]
 enum EarlyExit {
     /// The compact check would refuse it for the same reason.
-    Ballot(BallotFault),
+    Ballot(#[from] BallotFault),
     /// The hints are unusable, so the ballot's validity is still unknown.
-    Hints(HintsFault),
+    Hints(#[from] HintsFault),
 }
 
 impl EarlyExit {
@@ -297,18 +299,6 @@ impl EarlyExit {
                 hints: Err(fault),
             },
         }
-    }
-}
-
-impl From<BallotFault> for EarlyExit {
-    fn from(fault: BallotFault) -> Self {
-        Self::Ballot(fault)
-    }
-}
-
-impl From<HintsFault> for EarlyExit {
-    fn from(fault: HintsFault) -> Self {
-        Self::Hints(fault)
     }
 }
 

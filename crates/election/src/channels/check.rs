@@ -61,6 +61,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
     let entries = entries(history);
     let mut serials: HashMap<Digest, (u64, Encoding)> = HashMap::new();
     let mut seen = 0_usize;
+    let to_missing = |entry: &Entry| ChannelsFault::Missing { index: entry.index };
     for line in lines {
         let index = line.index;
         let Ok(at) = entries.binary_search_by_key(&index, |entry| entry.index) else {
@@ -70,13 +71,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
         let Some(entry) = entries.get(at) else { continue };
 
         // Both lists are sorted, so any skipped entries have no line.
-        faults.extend(
-            entries
-                .get(seen..at)
-                .into_iter()
-                .flatten()
-                .map(|entry| ChannelsFault::Missing { index: entry.index }),
-        );
+        faults.extend(entries.get(seen..at).into_iter().flatten().map(to_missing));
         seen = at.saturating_add(1);
 
         if entry.paper != (line.channel == Channel::Paper) {
@@ -96,13 +91,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
         }
     }
 
-    faults.extend(
-        entries
-            .get(seen..)
-            .into_iter()
-            .flatten()
-            .map(|entry| ChannelsFault::Missing { index: entry.index }),
-    );
+    faults.extend(entries.iter().skip(seen).map(to_missing));
     faults
 }
 

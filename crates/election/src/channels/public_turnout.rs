@@ -46,10 +46,8 @@ pub struct PublicTurnout {
 impl PublicTurnout {
     /// `participation` must come from the same log and list.
     pub fn of(participation: Participation, history: &History, areas: &CredentialList) -> Self {
-        let ballots = history.counting().map(|ballot| &ballot.credential);
-        let voters = ballots.chain(history.papers.iter().map(|paper| &paper.credential));
-        let mut areas: Vec<u64> =
-            voters.filter_map(|voter| Some(areas.find(voter)?.1.weight)).collect();
+        let weights = history.counted_votes().filter_map(|(_, voter)| areas.weigh(voter));
+        let mut areas: Vec<u64> = weights.map(|weight| weight.area).collect();
         areas.sort_unstable();
         Self { participation: participation.into(), areas }
     }

@@ -78,8 +78,7 @@ impl Participation {
             let line = line::find(lines, index);
             let channel =
                 line.map(|line| line.channel).filter(|channel| *channel != Channel::Paper);
-            let weight =
-                weight(area, &ballot.credential).ok_or(TurnoutFault::NotListed { index })?;
+            let weight = area.weigh(&ballot.credential).ok_or(TurnoutFault::NotListed { index })?;
             add(channel.ok_or(TurnoutFault::NoLine { index })?, weight)?;
         }
         for (_, weight) in paper_voters(history, area)? {
@@ -129,15 +128,10 @@ pub fn paper_voters(
         if voted.contains(&paper.credential) {
             return Err(TurnoutFault::Twice { index });
         }
-        let weight = weight(area, &paper.credential).ok_or(TurnoutFault::NotListed { index })?;
+        let weight = area.weigh(&paper.credential).ok_or(TurnoutFault::NotListed { index })?;
         Ok((paper.credential, weight))
     };
     history.papers.iter().map(voter).collect()
-}
-
-fn weight(area: &CredentialList, credential: &Encoding) -> Option<Weight> {
-    let (_, entry) = area.find(credential)?;
-    Some(Weight { people: 1, area: entry.weight })
 }
 
 /// Counts the online ballots that are in the tally, by ID method. `lines` must be sorted.

@@ -98,10 +98,7 @@ impl Addendum {
     pub(super) fn parse_list(json: &str) -> Result<Vec<Self>, JsonFault> {
         let values: Vec<Value> = from_jcs(json.as_bytes())?;
         let parse = |(position, value)| {
-            Self::parse(value).map_err(|error| JsonFault::Shape {
-                path: format!("[{position}]"),
-                reason: error.to_string(),
-            })
+            Self::parse(value).map_err(|error| JsonFault::at(format!("[{position}]"), error))
         };
         values.iter().enumerate().map(parse).collect()
     }

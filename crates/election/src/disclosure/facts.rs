@@ -257,8 +257,7 @@ impl Facts {
 fn to_reason(tag: &str, content: &impl Serialize) -> Result<String, JsonFault> {
     let json = to_jcs(content)?;
     if json.len() > MAX_BYTES {
-        let reason = format!("the facts are longer than {MAX_BYTES} bytes");
-        return Err(JsonFault::Shape { path: ".".into(), reason });
+        return Err(JsonFault::at(".", format!("the facts are longer than {MAX_BYTES} bytes")));
     }
 
     Ok(format!("{tag}{}", String::from_utf8_lossy(&json)))

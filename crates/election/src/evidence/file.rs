@@ -9,7 +9,7 @@ use yepiao_crypto::hash::Digest;
 use super::board::{BoardHead, BoardLeaf};
 use super::list::{LineHashes, LineLeaf, Opening, Wording};
 use super::{WriteError, parse_number, sign_text};
-use crate::jcs::to_jcs;
+use crate::jcs::{to_jcs, write_lines};
 use crate::json::JsonFault;
 use crate::log::note::NoteSigner;
 use crate::record::container::{PackError, Writer};
@@ -131,15 +131,6 @@ pub struct FullListFiles {
 }
 
 type Files = BTreeMap<String, Vec<u8>>;
-
-fn write_lines<T: Serialize>(items: &[T]) -> Result<Vec<u8>, JsonFault> {
-    let mut bytes = Vec::new();
-    for item in items {
-        bytes.extend(to_jcs(item)?);
-        bytes.push(b'\n');
-    }
-    Ok(bytes)
-}
 
 impl BoardFiles {
     fn add_to(self, files: &mut Files, signer: &NoteSigner) -> Result<(), WriteError> {

@@ -131,12 +131,15 @@ impl History {
         self.ballots.iter().filter(|ballot| ballot.counts())
     }
 
+    /// The log index and credential of each ballot that counts, and then of each paper ballot.
+    pub(crate) fn counted_votes(&self) -> impl Iterator<Item = (u64, &Encoding)> {
+        let ballots = self.counting().map(|ballot| (ballot.index, &ballot.credential));
+        ballots.chain(self.papers.iter().map(|paper| (paper.index, &paper.credential)))
+    }
+
     /// Finds the ballot with this leaf index.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
-        self.ballots
-            .binary_search_by_key(&index, |ballot| ballot.index)
-            .ok()
-            .and_then(|at| self.ballots.get(at))
+        self.ballots.get(self.ballots.binary_search_by_key(&index, |ballot| ballot.index).ok()?)
     }
 
     /// The timestamp of both archives, in whole seconds. This is the time of `close`, or of the

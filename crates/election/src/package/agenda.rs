@@ -7,14 +7,11 @@ use yepiao_crypto::hash::Digest;
 use super::item::{Candidate, CommitteeItem};
 use super::offer::{Annex, ChoiceItem};
 use super::scope::{Part, extent_covers};
-use super::{AgendaFault, MAX_BYTES, PackageProblem, candidates_digest, check};
+use super::{AgendaFault, MAX_BYTES, PackageProblem, candidates_digest};
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
-use crate::log::opening::Opening;
 use crate::outcome::Subject;
-use crate::parameters::Parameters;
 use crate::roll::UnitAddress;
-use crate::rules::RuleSet;
 
 /// `package.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,43 +121,9 @@ impl Agenda {
         if elections.is_empty() { Ok(None) } else { candidates_digest(&elections).map(Some) }
     }
 
-    /// Checks the package by itself.
-    pub fn check(&self) -> Result<(), AgendaFault> {
-        check::alone(self, check::Stage::Whole)
-    }
-
-    /// Checks a draft against the rule set, allowing for items, candidates and offers that have not
-    /// been added yet.
-    pub fn check_draft(&self, rules: &RuleSet) -> Result<(), AgendaFault> {
-        check::alone(self, check::Stage::Draft)?;
-        check::rules(self, rules)
-    }
-
-    /// Checks the package under a rule set.
-    pub fn check_rules(&self, rules: &RuleSet) -> Result<(), AgendaFault> {
-        check::rules(self, rules)
-    }
-
-    /// Rejects a seat count that the rule set allows only in smaller communities. Get `households`
-    /// from [`crate::roll::MaskedRoll::households`].
-    pub fn check_households(&self, rules: &RuleSet, households: usize) -> Result<(), AgendaFault> {
-        check::households(self, rules, households)
-    }
-
     /// Whether a committee, or some of its members, are elected.
     pub fn has_election(&self) -> bool {
         self.elections().next().is_some()
-    }
-
-    /// Returns every contradiction between the package and the rule set, opening and election of
-    /// its record. `Opening::faults` checks that the election names the opening.
-    pub fn faults(
-        &self,
-        opening: &Opening,
-        rules: &RuleSet,
-        election: &Parameters,
-    ) -> Vec<AgendaFault> {
-        check::record(self, opening, rules, election)
     }
 
     /// The lowest format version that can represent this package.

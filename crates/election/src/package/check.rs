@@ -1,11 +1,9 @@
 //! Checks a package: by itself, under a rule set, and against an election and its opening.
 
-use yepiao_crypto::hash::Digest;
-
 use super::item::{Candidate, CommitteeItem, Scope};
 use super::{Agenda, AgendaFault, AgendaItem, check_additions};
 use crate::log::opening::Opening;
-use crate::parameters::{MAX_BALLOT, Parameters};
+use crate::parameters::{MAX_BALLOT, Parameters, measure_ballot};
 use crate::rules::RuleSet;
 use crate::text::{TextFault, check_line, check_text};
 
@@ -99,7 +97,7 @@ pub(super) enum Stage {
 }
 
 /// Checks the package on its own.
-pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
+fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
     check_additions::version(package)?;
     line("community", &package.community, NAME)?;
     line("title", &package.title, TITLE)?;
@@ -126,11 +124,7 @@ pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
     }
     check_additions::poll(package)?;
 
-    let questions = package.questions();
-    let sizes = questions.iter().map(|q| {
-        u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
-    });
-    if sizes.fold(0, u64::saturating_add) > MAX_BALLOT {
+    if measure_ballot(&package.questions()) > MAX_BALLOT {
         return Err(AgendaFault::at("items", PackageProblem::BallotTooLarge));
     }
     Ok(())
@@ -171,89 +165,103 @@ fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), Age
     distinct(item.labels().into_iter(), |number| at(&format!("candidates[{number}].name")))
 }
 
-/// Checks the package against its rule set.
-pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> {
-    if package.rules != set.digest() {
-        return Err(AgendaFault::at("rules", PackageProblem::OtherRules));
+impl Agenda {
+    /// Checks the package by itself.
+    pub fn check(&self) -> Result<(), AgendaFault> {
+        alone(self, Stage::Whole)
     }
 
-    let seats = set.rules().seats.value;
-    let rules = set.rules();
-    for (index, item) in package.elections() {
-        let at = |field: &str| format!("items[{index}].{field}");
-        let odd = item.seats.rem_euclid(2) == 1;
-        let allowed = match item.scope {
-            // `households` uses the roll to check whether the community is small enough.
-            Scope::Whole => {
-                (seats.min..=seats.max).contains(&item.seats) && odd
-                    || item.seats == seats.small_seats
+    /// Checks a draft against the rule set, allowing for items, candidates and offers that have not
+    /// been added yet.
+    pub fn check_draft(&self, set: &RuleSet) -> Result<(), AgendaFault> {
+        alone(self, Stage::Draft)?;
+        self.check_rules(set)
+    }
+
+    /// Checks the package against its rule set.
+    pub fn check_rules(&self, set: &RuleSet) -> Result<(), AgendaFault> {
+        if self.rules != set.digest() {
+            return Err(AgendaFault::at("rules", PackageProblem::OtherRules));
+        }
+
+        let seats = set.rules().seats.value;
+        let rules = set.rules();
+        for (index, item) in self.elections() {
+            let at = |field: &str| format!("items[{index}].{field}");
+            let odd = item.seats.rem_euclid(2) == 1;
+            let allowed = match item.scope {
+                // `check_households` uses the roll to check whether the community is small enough.
+                Scope::Whole => {
+                    (seats.min..=seats.max).contains(&item.seats) && odd
+                        || item.seats == seats.small_seats
+                }
+                Scope::Vacancies => item.seats <= seats.max,
+            };
+            if !allowed {
+                return Err(AgendaFault::at(at("seats"), PackageProblem::Seats(item.seats)));
             }
-            Scope::Vacancies => item.seats <= seats.max,
+
+            let most = rules.alternates.value.most(usize::from(item.seats));
+            if usize::from(item.alternates) > most {
+                return Err(AgendaFault::at(
+                    at("alternates"),
+                    PackageProblem::Alternates { given: item.alternates, most },
+                ));
+            }
+
+            if item.vote != rules.candidate_vote.value {
+                return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
+            }
+        }
+        Ok(())
+    }
+
+    /// Rejects a seat count that the rule set allows only in smaller communities. Get `households`
+    /// from [`crate::roll::MaskedRoll::households`].
+    pub fn check_households(&self, set: &RuleSet, households: usize) -> Result<(), AgendaFault> {
+        let seats = set.rules().seats.value;
+        let most = seats.small_households;
+        for (index, item) in self.elections() {
+            let CommitteeItem { scope: Scope::Whole, seats: asked, .. } = *item else { continue };
+            if asked < seats.min && households > usize::from(most) {
+                let fault = PackageProblem::NotSmall { seats: asked, households, most };
+                return Err(AgendaFault::at(format!("items[{index}].seats"), fault));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns every contradiction between the package and the rule set, opening and election of
+    /// its record. `Opening::faults` checks that the election names the opening.
+    pub fn faults(
+        &self,
+        opening: &Opening,
+        set: &RuleSet,
+        election: &Parameters,
+    ) -> Vec<AgendaFault> {
+        let mut faults: Vec<AgendaFault> = self.check_rules(set).err().into_iter().collect();
+        let digest = self.digest();
+        let named = [
+            (".", digest == Ok(opening.package), "opening"),
+            ("rules", opening.rules == self.rules, "opening"),
+            ("roll", opening.roll == self.roll, "opening"),
+            ("title", election.name == self.title, "election"),
+            ("text", election.description == self.text, "election"),
+        ];
+        let differs = |(path, same, other): (&str, bool, &'static str)| {
+            (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)))
         };
-        if !allowed {
-            return Err(AgendaFault::at(at("seats"), PackageProblem::Seats(item.seats)));
-        }
+        faults.extend(named.into_iter().filter_map(differs));
 
-        let most = rules.alternates.value.most(usize::from(item.seats));
-        if usize::from(item.alternates) > most {
-            return Err(AgendaFault::at(
-                at("alternates"),
-                PackageProblem::Alternates { given: item.alternates, most },
-            ));
+        let asked = self.questions();
+        let longest = asked.len().max(election.questions.len());
+        if let Some(question) =
+            (0..longest).find(|at| asked.get(*at) != election.questions.get(*at))
+        {
+            faults.push(AgendaFault::at("items", PackageProblem::Question(question)));
         }
-
-        if item.vote != rules.candidate_vote.value {
-            return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
-        }
+        faults
     }
-    Ok(())
-}
-
-/// Checks the seat count against the number of households. Small communities may have fewer seats.
-pub(super) fn households(
-    package: &Agenda,
-    set: &RuleSet,
-    households: usize,
-) -> Result<(), AgendaFault> {
-    let seats = set.rules().seats.value;
-    let most = seats.small_households;
-    for (index, item) in package.elections() {
-        let CommitteeItem { scope: Scope::Whole, seats: asked, .. } = *item else { continue };
-        if asked < seats.min && households > usize::from(most) {
-            let fault = PackageProblem::NotSmall { seats: asked, households, most };
-            return Err(AgendaFault::at(format!("items[{index}].seats"), fault));
-        }
-    }
-    Ok(())
-}
-
-/// Returns every contradiction between the package and the rest of its record.
-pub(super) fn record(
-    package: &Agenda,
-    opening: &Opening,
-    set: &RuleSet,
-    election: &Parameters,
-) -> Vec<AgendaFault> {
-    let mut faults: Vec<AgendaFault> = rules(package, set).err().into_iter().collect();
-    let digest = package.to_bytes().map(|bytes| Digest::of(&bytes));
-    let named = [
-        (".", digest == Ok(opening.package), "opening"),
-        ("rules", opening.rules == package.rules, "opening"),
-        ("roll", opening.roll == package.roll, "opening"),
-        ("title", election.name == package.title, "election"),
-        ("text", election.description == package.text, "election"),
-    ];
-    let differs = |(path, same, other): (&str, bool, &'static str)| {
-        (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)))
-    };
-    faults.extend(named.into_iter().filter_map(differs));
-
-    let asked = package.questions();
-    let longest = asked.len().max(election.questions.len());
-    if let Some(question) = (0..longest).find(|at| asked.get(*at) != election.questions.get(*at)) {
-        faults.push(AgendaFault::at("items", PackageProblem::Question(question)));
-    }
-    faults
 }
 
 /// Rejects the first duplicate value. `path` returns the error path for an index.

@@ -4,12 +4,10 @@ use yepiao_crypto::hash::Digest;
 
 use super::sheet::{QuestionTotals, Serials, Sheet};
 use crate::area_bounds::AreaBounds;
+use crate::channels::line::is_plain_name;
 use crate::log::replay::History;
 use crate::parameters::{Election, Question};
 use crate::weight::{Weight, checked_sum, exact_sum};
-
-/// The maximum length of a teller's name, in characters.
-pub const MAX_NAME: usize = 64;
 
 /// A fault of a sheet. Questions and answers are counted from 0.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -175,13 +173,8 @@ fn counting(sheet: &Sheet, closed: Option<u64>) -> Vec<PaperFault> {
     };
 
     let [first, second] = &counting.tellers;
-    let is_valid_name = |name: &str| {
-        !name.trim().is_empty()
-            && name.chars().nth(MAX_NAME).is_none()
-            && !name.chars().any(char::is_control)
-    };
     let mut faults = Vec::new();
-    if first.name == second.name || !is_valid_name(&first.name) || !is_valid_name(&second.name) {
+    if first.name == second.name || !is_plain_name(&first.name) || !is_plain_name(&second.name) {
         faults.push(PaperFault::Tellers);
     }
 

@@ -50,8 +50,7 @@ fn choose_limit(mut targets: Vec<Weight>, voters: u64) -> Weight {
     targets.sort_by_key(cost);
 
     targets.into_iter().fold(Weight::ZERO, |limit, target| {
-        let wider =
-            Weight { people: limit.people.max(target.people), area: limit.area.max(target.area) };
+        let wider = limit.at_least(target);
         if cost(&wider).saturating_mul(voters) <= BUDGET { wider } else { limit }
     })
 }

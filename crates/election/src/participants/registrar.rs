@@ -22,7 +22,7 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use crate::credential::{NotACredential, PrivateCredential};
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::{self, JsonFault};
-use crate::parameters::BASE58;
+use crate::parameters::is_uuid;
 use crate::serial::Serial;
 use crate::weight::{self, Weight};
 
@@ -153,7 +153,7 @@ impl Voters {
         if self.format != VOTERS {
             return Err(VotersFault::Format);
         }
-        if self.uuid.len() < 14 || !self.uuid.bytes().all(|byte| BASE58.contains(&byte)) {
+        if !is_uuid(&self.uuid) {
             return Err(VotersFault::Uuid);
         }
 
@@ -224,11 +224,13 @@ impl PrivateList {
         let mut slips = Vec::with_capacity(voters.voters.len());
         for Voter { name, room, serial, voter, .. } in &voters.voters {
             let credential = PrivateCredential::random(rng).expose().to_owned();
-            let voter = voter.clone();
-            let room = room.clone();
-            let name = name.clone();
-            let serial = serial.to_string();
-            slips.push(Slip { voter, room, name, serial, credential });
+            slips.push(Slip {
+                voter: voter.clone(),
+                room: room.clone(),
+                name: name.clone(),
+                serial: serial.to_string(),
+                credential,
+            });
         }
 
         Self {
@@ -311,21 +313,8 @@ impl PrivateList {
             push_quoted(room, &mut text);
             text.push(',');
             push_quoted(name, &mut text);
-            for part in [
-                ",",
-                serial,
-                ",",
-                &self.weborigin,
-                "/v/",
-                &self.uuid,
-                "#",
-                credential,
-                ".",
-                serial,
-                "\r\n",
-            ] {
-                text.push_str(part);
-            }
+            text.extend([",", serial, ",", &self.weborigin, "/v/", &self.uuid]);
+            text.extend(["#", credential, ".", serial, "\r\n"]);
         }
         text
     }

@@ -82,8 +82,7 @@ impl AuditedRecord {
                 RecordFormat::TwoEditions => Facts::are_in_reason(&leaf.entry),
             };
             if is_other_format {
-                let reason = RecordFault::OtherFormat(index).to_string();
-                return Err(JsonFault::Shape { path: "type".into(), reason }.into());
+                return Err(JsonFault::at("type", RecordFault::OtherFormat(index)).into());
             }
             Facts::update(&mut None, &leaf.entry)?;
             stage.advance(&leaf);

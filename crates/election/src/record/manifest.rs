@@ -75,10 +75,7 @@ impl Manifest {
         match format_of(&manifest.files) {
             format if manifest.format == format => Ok(manifest),
             FORMAT => Err(ManifestFault::Format),
-            format => {
-                Err(JsonFault::Shape { path: "format".into(), reason: format!("not {format}") }
-                    .into())
-            }
+            format => Err(JsonFault::at("format", format!("not {format}")).into()),
         }
     }
 

@@ -3,8 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_crypto::group::Encoding;
-
 use crate::certificate::{CountedItem, Decision, SecondTallyItem, follow_majorities};
 use crate::channels::line::{self, Line};
 use crate::channels::turnout::Participation;
@@ -130,20 +128,14 @@ fn uncosigned(facts: &RecordFacts<'_>) -> Vec<String> {
 
 fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
     let mut levels: BTreeMap<Identification, Weight> = BTreeMap::new();
-    let ballots = facts.history.counting().map(|ballot| (ballot.index, ballot.credential));
-    let papers = facts.history.papers.iter().map(|paper| (paper.index, paper.credential));
-    for (index, credential) in ballots.chain(papers) {
+    for (index, credential) in facts.history.counted_votes() {
         let line = line::find(facts.lines, index);
-        let (Some(line), Some(area)) = (line, area(facts, &credential)) else { continue };
+        let (Some(line), Some(weight)) = (line, facts.areas.weigh(credential)) else { continue };
         let sum = levels.entry(line.level).or_default();
         // A record without faults cannot overflow here, because its turnout is within the roll.
-        *sum = sum.plus(Weight { people: 1, area }).unwrap_or(*sum);
+        *sum = sum.plus(weight).unwrap_or(*sum);
     }
     levels
-}
-
-fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {
-    Some(facts.areas.find(credential)?.1.weight)
 }
 
 fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {

@@ -136,6 +136,15 @@ impl RecordFindings {
         self.0.entry(check).or_default().fail(finding);
     }
 
+    pub(super) fn fail_all(
+        &mut self,
+        check: RecordCheck,
+        file: &str,
+        faults: Vec<impl Into<RecordFault>>,
+    ) {
+        faults.into_iter().for_each(|fault| self.fail(check, file, fault));
+    }
+
     /// Builds the results. `reached` says whether a check applies at the record's stage.
     pub(super) fn close(
         &mut self,

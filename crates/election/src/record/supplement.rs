@@ -8,7 +8,6 @@ use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
 
 use crate::disclosure::Facts;
-use crate::jcs::from_jcs;
 use crate::json::JsonFault;
 use crate::jws::{self, Format, JwsFault};
 use crate::language::Text;
@@ -69,13 +68,9 @@ impl Supplement {
             return Ok(None);
         };
 
-        let to_fault = |path: &str, reason: &str| JsonFault::Shape {
-            path: path.into(),
-            reason: reason.into(),
-        };
-        let payload: Payload = from_jcs(&jws::payload(FORMAT, key, signed)?)?;
+        let payload: Payload = jws::open(FORMAT, key, signed)?;
         if payload.certificate != certificate {
-            return Err(to_fault("certificate", "not the record's certificate").into());
+            return Err(JsonFault::at("certificate", "not the record's certificate").into());
         }
 
         let mut facts = None;
@@ -83,7 +78,7 @@ impl Supplement {
             let entry = Entry::State { state: State::Counted, reason: Some(reason) };
             Facts::update(&mut facts, &entry)?;
         }
-        let facts = facts.ok_or_else(|| to_fault("reasons", "no statement of facts"))?;
+        let facts = facts.ok_or_else(|| JsonFault::at("reasons", "no statement of facts"))?;
         Ok(Some(Self { facts, size: payload.size }))
     }
 }

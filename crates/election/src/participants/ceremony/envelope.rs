@@ -86,8 +86,7 @@ pub(super) fn text<T: Serialize>(value: &T) -> Result<String, JsonFault> {
 
 /// Converts serialised JSON, which is always valid UTF-8, to a string.
 fn from_utf8(bytes: Vec<u8>) -> Result<String, JsonFault> {
-    String::from_utf8(bytes)
-        .map_err(|_| JsonFault::Shape { path: ".".into(), reason: "not UTF-8".into() })
+    String::from_utf8(bytes).map_err(|_| JsonFault::at(".", "not UTF-8"))
 }
 
 /// Serialises a secret to a canonical JSON string.
@@ -112,8 +111,7 @@ pub(super) fn seal<T: Serialize, R: CryptoRng + ?Sized>(
 
     let k = fresh(rng);
     let r = fresh(rng);
-    let too_long =
-        || JsonFault::Shape { path: ".".into(), reason: "too long to be encrypted".into() };
+    let too_long = || JsonFault::at(".", "too long to be encrypted");
     text(&Encrypted::new(key, &plaintext, &r, &k).ok_or_else(too_long)?)
 }
 

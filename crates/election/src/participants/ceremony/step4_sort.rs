@@ -31,9 +31,20 @@ impl Certificates {
     pub fn admit_polynomial(&self, member: usize, polynomial: &[u8]) -> Result<(), CeremonyFault> {
         let found = self.numbered().find(|(number, _)| *number == member);
         let (_, keys) = found.ok_or(CeremonyFault::NoMember(member))?;
-        let dealt = parse_dealt_polynomial(self.shape().members(), polynomial)
+        self.read_polynomial(member, keys, polynomial).map(drop)
+    }
+
+    /// Parses and checks a member's message, and returns it with its public polynomial.
+    fn read_polynomial(
+        &self,
+        member: usize,
+        keys: &Keys,
+        bytes: &[u8],
+    ) -> Result<(DealtPolynomial, Vec<Point>), CeremonyFault> {
+        let dealt = parse_dealt_polynomial(self.shape().members(), bytes)
             .map_err(|fault| fault.of(member))?;
-        self.public_polynomial(member, keys, &dealt.coefexps, &dealt.signature).map(drop)
+        let points = self.public_polynomial(member, keys, &dealt.coefexps, &dealt.signature)?;
+        Ok((dealt, points))
     }
 
     /// Parses a member's public polynomial. Checks its encoding, degree, points and signature, and
@@ -96,14 +107,8 @@ impl<'c> Polynomials<'c> {
 
         let mut checked = Self { certificates, dealt: Vec::new(), points: Vec::new() };
         for ((member, keys), bytes) in certificates.numbered().zip(polynomials) {
-            let dealt = parse_dealt_polynomial(certificates.shape().members(), bytes.as_ref())
-                .map_err(|fault| fault.of(member))?;
-            checked.points.push(certificates.public_polynomial(
-                member,
-                keys,
-                &dealt.coefexps,
-                &dealt.signature,
-            )?);
+            let (dealt, points) = certificates.read_polynomial(member, keys, bytes.as_ref())?;
+            checked.points.push(points);
             checked.dealt.push(dealt);
         }
         Ok(checked)

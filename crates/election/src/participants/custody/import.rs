@@ -75,13 +75,8 @@ impl Custody {
                     );
                     let share = String::from_utf8_lossy(share).into_owned();
 
-                    let seat = Seat::finished(
-                        &seed,
-                        opened.index,
-                        shape,
-                        certificate,
-                        JointKey { item, share },
-                    );
+                    let joint = Some(JointKey { item, share });
+                    let seat = Seat::from_parts(&seed, opened.index, shape, certificate, joint);
                     return Ok(Self::new("", Secret::Member(Box::new(seat))));
                 }
                 // Another joint key of the list, which this member is not part of.

@@ -135,43 +135,22 @@ impl Seat {
     ) -> Result<Self, CeremonyFault> {
         let seed = MemberSeed::random(rng);
         let certificate = Member::new(&seed).certify(shape, index, rng)?;
-        let members = shape.members();
-        let threshold = shape.threshold();
-        let seed = seed.expose().to_owned();
-        Ok(Self {
-            seed,
-            index,
-            members,
-            threshold,
-            certificate,
-            polynomial: None,
-            key: None,
-            joint: None,
-        })
+        Ok(Self::from_parts(&seed, index, shape, certificate, None))
     }
 
-    /// Creates a member of a joint key that another program generated. The caller must have
-    /// verified the share.
-    pub(super) fn finished(
+    /// Creates a member. `joint` is given for a key that another program generated, and the caller
+    /// must then have verified the share.
+    pub(super) fn from_parts(
         seed: &MemberSeed,
         index: usize,
         shape: Shape,
         certificate: String,
-        joint: JointKey,
+        joint: Option<JointKey>,
     ) -> Self {
         let members = shape.members();
         let threshold = shape.threshold();
         let seed = seed.expose().to_owned();
-        Self {
-            seed,
-            index,
-            members,
-            threshold,
-            certificate,
-            polynomial: None,
-            key: None,
-            joint: Some(joint),
-        }
+        Self { seed, index, members, threshold, certificate, polynomial: None, key: None, joint }
     }
 
     pub(super) fn is_usable(&self) -> bool {

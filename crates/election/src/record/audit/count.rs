@@ -51,7 +51,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let closing = self.parse(RecordCheck::Closing, CLOSING, Closing::parse)?;
         let faults = closing.faults(&sides.people.facts.trustees, statement?);
         self.findings.examine(RecordCheck::Closing, closing.signatures.len());
-        faults.into_iter().for_each(|fault| self.fail(RecordCheck::Closing, CLOSING, fault));
+        self.findings.fail_all(RecordCheck::Closing, CLOSING, faults);
         Some(closing)
     }
 

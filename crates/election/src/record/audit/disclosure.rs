@@ -46,12 +46,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 Ok(())
             }
             (RecordFormat::Single, Entry::Facts { .. }) => Err(RecordFault::OtherFormat(index)),
-            (RecordFormat::Single, entry) => {
-                Facts::update(&mut self.logged_facts, &entry).map_err(|fault| {
-                    let path = format!("entry {index}.reason");
-                    JsonFault::Shape { path, reason: fault.to_string() }.into()
-                })
-            }
+            (RecordFormat::Single, entry) => Facts::update(&mut self.logged_facts, &entry)
+                .map_err(|fault| JsonFault::at(format!("entry {index}.reason"), fault).into()),
             (RecordFormat::TwoEditions, Entry::Facts { facts, exact, turnout }) => {
                 self.read_facts_entry(index, *facts, exact, turnout, keys)
             }

@@ -51,11 +51,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                     find_fault(note, history, package.items.len(), end)
                 };
                 if let Some(reason) = fault {
-                    self.fail(
-                        RecordCheck::Log,
-                        ENVELOPES,
-                        JsonFault::Shape { path: format!("line {line}"), reason: reason.into() },
-                    );
+                    let fault = JsonFault::at(format!("line {line}"), reason);
+                    self.fail(RecordCheck::Log, ENVELOPES, fault);
                 }
             }
         }

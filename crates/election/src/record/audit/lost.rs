@@ -45,11 +45,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let (Some(notice), Some((index, Entry::Ballot { credential, .. }))) =
                 (notice, lost.map(|receipt| (receipt.leaf.index, receipt.leaf.entry)))
             else {
-                let reason = "the receipt does not match the next lost ballot in the log".into();
+                let reason = "the receipt does not match the next lost ballot in the log";
                 self.fail(
                     RecordCheck::Log,
                     LOST_RECEIPTS,
-                    JsonFault::Shape { path: format!("[{at}]"), reason },
+                    JsonFault::at(format!("[{at}]"), reason),
                 );
                 return None;
             };
@@ -59,18 +59,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             self.lost_receipts.push((index, credential));
         }
 
-        for voted in history
-            .counting()
-            .map(|ballot| &ballot.credential)
-            .chain(history.papers.iter().map(|paper| &paper.credential))
-        {
-            voters.remove(voted);
+        for (_, voter) in history.counted_votes() {
+            voters.remove(voter);
         }
 
-        let listed =
-            voters.iter().filter_map(|voter| sides.weighted().facts.credentials.find(voter));
-        let uncounted =
-            Weight::sum(listed.map(|(_, entry)| Weight { people: 1, area: entry.weight }))?;
+        let areas = &sides.weighted().facts.credentials;
+        let uncounted = Weight::sum(voters.iter().filter_map(|voter| areas.weigh(voter)))?;
         Some(LostVotes { receipts: texts.len(), uncounted })
     }
 }

@@ -149,10 +149,7 @@ impl AuditedRecord {
 
     /// Finds the ballot with this leaf index.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
-        self.ballots
-            .binary_search_by_key(&index, |ballot| ballot.index)
-            .ok()
-            .and_then(|at| self.ballots.get(at))
+        self.ballots.get(self.ballots.binary_search_by_key(&index, |ballot| ballot.index).ok()?)
     }
 }
 
@@ -252,11 +249,7 @@ fn run<'r, R: Read + Seek + Send>(
     work.check_pair(&sides);
     work.listed(history.as_ref(), &sides);
     work.rebuild(history.as_ref(), &sides, progress);
-    let lost_votes = work.check_lost_receipts(&setup, history.as_ref(), &sides);
-
-    let mut checked = work.close(setup, history, sides);
-    checked.audited.lost_votes = lost_votes;
-    checked
+    work.close(setup, history, sides)
 }
 
 /// An audit whose checks have all run, with its archives still intact.
@@ -374,9 +367,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     fn check_container(&mut self) {
         let container = self.record.container();
         self.findings.examine(RecordCheck::Container, container.names().count());
-        for fault in container.faults() {
-            self.findings.fail(RecordCheck::Container, "", fault.clone());
-        }
+        self.findings.fail_all(RecordCheck::Container, "", container.faults().to_vec());
     }
 
     /// Loads every file that is not streamed.
@@ -386,9 +377,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         for name in names {
             match self.record.file(name) {
                 Ok(Some(file)) => {
-                    self.read = self
-                        .read
-                        .saturating_add(u64::try_from(file.bytes.len()).unwrap_or(u64::MAX));
+                    let size = u64::try_from(file.bytes.len()).unwrap_or(u64::MAX);
+                    self.read = self.read.saturating_add(size);
                     self.digests.insert(name.to_owned(), file.digest);
                     self.files.insert(name.to_owned(), file.bytes);
                     if let Some(fault) = file.fault {
@@ -470,11 +460,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 continue;
             }
             if !container.lists(name) || name == MANIFEST {
-                self.findings.fail(
-                    RecordCheck::Manifest,
-                    MANIFEST,
-                    ManifestFault::Missing(name.clone()),
-                );
+                self.fail(RecordCheck::Manifest, MANIFEST, ManifestFault::Missing(name.clone()));
             } else if self.digests.get(name) != Some(digest) {
                 self.findings.fail(RecordCheck::Manifest, name, ManifestFault::Digest);
             }
@@ -545,19 +531,17 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Runs the remaining checks and builds the report.
     fn close(mut self, setup: Setup, history: Option<History>, sides: Sides) -> Checked {
+        let lost_votes = self.check_lost_receipts(&setup, history.as_ref(), &sides);
         let stage = self.stage(history.as_ref(), &sides);
         let counted = history
             .as_ref()
             .is_none_or(|history| history.cancelled.is_none() || history.sheet.is_some());
         self.check_required_files(stage, counted);
         self.check_manifest();
-        if let Some(index) = history
-            .as_ref()
-            .and_then(|history| history.cancelled.as_ref())
-            .map(|cancelled| cancelled.index)
+        if let Some(cancelled) = history.as_ref().and_then(|history| history.cancelled.as_ref())
             && (sides.stage() > Stage::Tallied || self.record.container().lists(CLOSING))
         {
-            self.fail(RecordCheck::Log, files::LOG, RecordFault::Cancelled(index));
+            self.fail(RecordCheck::Log, files::LOG, RecordFault::Cancelled(cancelled.index));
         }
 
         self.supplement = self.check_supplement(&setup);
@@ -648,6 +632,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             cosigned,
         };
 
+        let rules = setup.rules.as_ref().map(RuleSet::rules);
         let audited = AuditedRecord {
             report,
             agenda: setup.package,
@@ -659,7 +644,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             ballots_by_level,
             ballots: history.ballots,
             losses: self.losses,
-            lost_votes: None,
+            lost_votes,
             strikes,
             envelopes,
             rulings_as_written: match self.format {
@@ -674,11 +659,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             logged_facts: self.logged_facts,
             supplement: self.supplement,
             proven_facts,
-            has_official_platform: setup
-                .rules
-                .as_ref()
-                .is_some_and(|rules| !rules.rules().takes_electronic_votes()),
-            ranking: setup.rules.map(|rules| rules.rules().ranking.value),
+            has_official_platform: rules.is_some_and(|rules| !rules.takes_electronic_votes()),
+            ranking: rules.map(|rules| rules.ranking.value),
         };
         Checked { audited, sides, closing }
     }

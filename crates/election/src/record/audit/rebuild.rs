@@ -63,14 +63,8 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
             let chunk = read_chunk(&mut lines, &mut matcher);
             let Some(last) = chunk.last() else { break };
             let ballots = u64::try_from(last.0.saturating_add(1)).unwrap_or(u64::MAX);
-            read = read.saturating_add(
-                chunk
-                    .iter()
-                    .map(|(_, bytes)| bytes.len())
-                    .sum::<usize>()
-                    .try_into()
-                    .unwrap_or(u64::MAX),
-            );
+            let size: usize = chunk.iter().map(|(_, bytes)| bytes.len()).sum();
+            read = read.saturating_add(u64::try_from(size).unwrap_or(u64::MAX));
 
             let counting = matcher.check_chunk(sides, &chunk);
             if let Some(writers) = &mut rebuilt {
@@ -86,9 +80,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         }
 
         matcher.report_missing_up_to(history.ballots.len());
-        for fault in matcher.faults {
-            self.fail(RecordCheck::Cast, CAST, fault);
-        }
+        self.findings.fail_all(RecordCheck::Cast, CAST, matcher.faults);
         self.finish(CAST, lines.into_stream());
 
         match rebuilt {
@@ -107,17 +99,12 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
     fn end_cancelled(&mut self, writers: Vec<Rebuilder<'r, R>>, sides: &Sides) {
         for (writer, (side, audited)) in writers.into_iter().zip(sides.each()) {
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
-            match writer.into_inner().whole_difference() {
-                Ok(Some(offset)) => {
-                    self.fail(RecordCheck::Rebuilt, side.file(), RecordFault::Rebuilt(offset));
-                }
-                Ok(None) => {}
-                Err(error) => self.fail(
-                    RecordCheck::Rebuilt,
-                    side.file(),
-                    RecordFault::Read(error.to_string()),
-                ),
-            }
+            let fault = match writer.into_inner().whole_difference() {
+                Ok(None) => continue,
+                Ok(Some(offset)) => RecordFault::Rebuilt(offset),
+                Err(error) => RecordFault::Read(error.to_string()),
+            };
+            self.fail(RecordCheck::Rebuilt, side.file(), fault);
         }
     }
 

@@ -94,8 +94,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 Ok(correction) => correction,
                 Err(fault) => {
                     self.findings.examine(RecordCheck::Certificate, 1);
-                    let path = format!("line {line}");
-                    let fault = JsonFault::Shape { path, reason: fault.to_string() };
+                    let fault = JsonFault::at(format!("line {line}"), fault);
                     self.findings.fail(RecordCheck::Certificate, RULINGS, fault);
                     return None;
                 }
@@ -105,9 +104,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 let mut faults =
                     content_faults(&correction.sheet, basis.election, history.closed, &areas);
                 faults.retain(|fault| !self.is_declared(fault, sheet.as_bytes()));
-                for fault in faults {
-                    self.findings.fail(RecordCheck::Paper, RULINGS, fault);
-                }
+                self.findings.fail_all(RecordCheck::Paper, RULINGS, faults);
             }
 
             self.check_certificate(setup, strikes, Expected::Corrected(line, &correction));
@@ -122,6 +119,6 @@ fn parse_rulings<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<Vec<T>
     if (1..=MAX_RULINGS).contains(&lines) {
         parse_lines(bytes, from_jcs)
     } else {
-        Err(JsonFault::Shape { path: ".".into(), reason: RulingError::Count.to_string() })
+        Err(JsonFault::at(".", RulingError::Count))
     }
 }

@@ -24,12 +24,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Parses the four setup files without comparing them with each other.
     pub(super) fn setup(&mut self) -> Setup {
         let rules = self.files.get(RULES).and_then(|bytes| {
-            let faults = |faults: Vec<_>| {
-                faults
-                    .into_iter()
-                    .for_each(|fault| self.findings.fail(RecordCheck::Rules, RULES, fault));
-            };
-            RuleSet::parse(bytes).map_err(faults).ok()
+            let report = |faults| self.findings.fail_all(RecordCheck::Rules, RULES, faults);
+            RuleSet::parse(bytes).map_err(report).ok()
         });
         let roll: Option<MaskedRoll> = self.parse(RecordCheck::Roll, ROLL, from_jcs::<MaskedRoll>);
         Setup {
@@ -54,9 +50,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let (Some(opening), Some(election)) = (&setup.opening, &people.election) else { return };
         if let (Some(package), Some(rules)) = (&setup.package, &setup.rules) {
             self.findings.examine(RecordCheck::Package, package.items.len());
-            for fault in package.faults(opening, rules, election.parameters()) {
-                self.fail(RecordCheck::Package, PACKAGE, fault);
-            }
+            let faults = package.faults(opening, rules, election.parameters());
+            self.findings.fail_all(RecordCheck::Package, PACKAGE, faults);
             if package.version >= 3 && self.format == RecordFormat::Single {
                 self.fail(RecordCheck::Package, PACKAGE, RecordFault::PackageVersion);
             }
@@ -211,18 +206,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let totals = roll.totals;
         let frozen =
             if totals.parking_counts { totals.with_parking } else { totals.without_parking };
-        let follows_rule = setup
-            .rules
-            .as_ref()
-            .is_none_or(|rules| rules.rules().parking_as_area.value == totals.parking_counts);
+        let follows_rule =
+            counting.is_none_or(|counting| counting.parking_as_area == totals.parking_counts);
         // If parking does not count, owners who have only parking spaces are not listed, so the
         // total with parking may exceed the listed sum.
         let other_total_matches = if totals.parking_counts {
             homes == Some(totals.without_parking)
         } else {
-            listed.is_some_and(|l| {
-                l.people <= totals.with_parking.people && l.area <= totals.with_parking.area
-            })
+            listed.is_some_and(|listed| listed.within(totals.with_parking))
         };
 
         if sum != Some(frozen) || !follows_rule || !other_total_matches {

@@ -56,11 +56,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         let log_size = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
         let until = history.sheet.as_ref().map_or(log_size, |sheet| sheet.size);
-        for fault in faults(&strikes, &opening.uuid, package, |digest| {
-            self.notices.find(digest).is_some_and(|at| at < until)
-        }) {
-            self.fail(RecordCheck::Log, STRIKES, fault);
-        }
+        let is_logged = |digest: &Digest| self.notices.find(digest).is_some_and(|at| at < until);
+        let faults = faults(&strikes, &opening.uuid, package, is_logged);
+        self.findings.fail_all(RecordCheck::Log, STRIKES, faults);
         strikes
     }
 }
@@ -72,9 +70,8 @@ fn faults(
     package: &Agenda,
     logged: impl Fn(&Digest) -> bool,
 ) -> Vec<JsonFault> {
-    let shape = |path: String, reason: &str| JsonFault::Shape { path, reason: reason.into() };
     if strikes.is_empty() {
-        return vec![shape(".".into(), "nobody was struck off")];
+        return vec![JsonFault::at(".", "nobody was struck off")];
     }
 
     let find_fault = |(at, strike): (usize, &Strike)| {
@@ -88,16 +85,16 @@ fn faults(
         let place = (strike.item, strike.candidate);
 
         if strike.uuid != uuid {
-            Some(shape(format!("line {line}.uuid"), "another poll"))
+            Some(JsonFault::at(format!("line {line}.uuid"), "another poll"))
         } else if label.as_ref() != Some(&strike.name) {
-            Some(shape(
+            Some(JsonFault::at(
                 format!("line {line}.name"),
                 "does not match the candidate announced at this position",
             ))
         } else if strikes.iter().take(at).any(|other| (other.item, other.candidate) == place) {
-            Some(shape(format!("line {line}.candidate"), "already struck off"))
+            Some(JsonFault::at(format!("line {line}.candidate"), "already struck off"))
         } else if !strike.digest().is_ok_and(|digest| logged(&digest)) {
-            Some(shape(format!("line {line}"), "not logged before the paper tally sheet"))
+            Some(JsonFault::at(format!("line {line}"), "not logged before the paper tally sheet"))
         } else {
             None
         }

@@ -67,9 +67,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         let mut history = replay.finish();
         self.findings.examine(RecordCheck::Log, history.leaf_hashes.len());
-        for fault in std::mem::take(&mut history.faults) {
-            self.fail(RecordCheck::Log, LOG, fault);
-        }
+        self.findings.fail_all(RecordCheck::Log, LOG, std::mem::take(&mut history.faults));
 
         if history.timestamp().is_none() {
             self.fail(RecordCheck::Log, LOG, RecordFault::NotClosed);
@@ -229,7 +227,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 .collect();
         self.findings.examine(RecordCheck::Paper, areas.len());
         faults.extend(counted_on_paper(history, sides).map(RecordFault::CountedOnPaper));
-        faults.into_iter().for_each(|fault| self.fail(RecordCheck::Paper, PAPER, fault));
+        self.findings.fail_all(RecordCheck::Paper, PAPER, faults);
         Some(sheet)
     }
 
@@ -242,12 +240,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         sides: &Sides,
     ) -> (Vec<Line>, Option<Participation>) {
         let lines = self.read_lines(setup.opening.as_ref().map(|opening| &opening.keys));
-        let stated = self.parse(RecordCheck::Turnout, TURNOUT, {
-            let format = self.format;
-            move |bytes| match format {
-                RecordFormat::Single => Participation::parse(bytes).map(StatedTurnout::Exact),
-                RecordFormat::TwoEditions => PublicTurnout::parse(bytes).map(StatedTurnout::Public),
-            }
+        let format = self.format;
+        let stated = self.parse(RecordCheck::Turnout, TURNOUT, |bytes| match format {
+            RecordFormat::Single => Participation::parse(bytes).map(StatedTurnout::Exact),
+            RecordFormat::TwoEditions => PublicTurnout::parse(bytes).map(StatedTurnout::Public),
         });
         let (Some(lines), Some(history), Some(rules)) = (lines, history, setup.rules.as_ref())
         else {
@@ -255,9 +251,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         };
 
         self.findings.examine(RecordCheck::Annex, lines.len());
-        for fault in channels::check::faults(&lines, history, &rules.rules().identity_level.value) {
-            self.fail(RecordCheck::Annex, CHANNELS, fault);
-        }
+        let faults = channels::check::faults(&lines, history, &rules.rules().identity_level.value);
+        self.findings.fail_all(RecordCheck::Annex, CHANNELS, faults);
 
         let areas = &sides.weighted().facts.credentials;
         let counted = match Participation::of(history, &lines, areas) {

@@ -1,6 +1,6 @@
 //! Reads one file of a container.
 
-use std::io::{self, BufReader, Read, Seek, SeekFrom};
+use std::io::{self, BufReader, ErrorKind, Read, Seek, SeekFrom};
 use std::sync::{Mutex, PoisonError};
 
 use flate2::Crc;
@@ -90,22 +90,12 @@ impl<'c, R: Read + Seek> EntryReader<'c, R> {
             Packed::Stored(input) => input.read(buffer),
             Packed::Deflated(input) => input.read(buffer),
         };
-        match outcome {
-            Err(error)
-                if matches!(
-                    error.kind(),
-                    io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData
-                ) =>
-            {
-                self.fault = Some(EntryFault::Packed);
-                Ok(0)
-            }
-            Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
-                self.fault = Some(EntryFault::Packed);
-                Ok(0)
-            }
-            other => other,
+        let corrupt = [ErrorKind::InvalidInput, ErrorKind::InvalidData, ErrorKind::UnexpectedEof];
+        if outcome.as_ref().is_err_and(|error| corrupt.contains(&error.kind())) {
+            self.fault = Some(EntryFault::Packed);
+            return Ok(0);
         }
+        outcome
     }
 
     /// Checks that nothing follows the last byte.
