@@ -15,15 +15,13 @@ use crate::outcome::{
     choice_sentences, committee_sentence, matter_sentence, nobody_sentence, participation_sentence,
     reading_label, struck_sentence,
 };
+use crate::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use crate::paper::{QuestionTotals, Sheet};
 use crate::parameters::Question;
 use crate::rules::{BlankBallots, Ranking};
 use crate::strike::Strike;
 use crate::tally::ElectionResult;
 use crate::weight::Weight;
-
-/// The answers for, against and abstain, in ballot order (protocol.md Part I, 3).
-const STANDARD_ANSWERS: [&str; 3] = ["同意", "反对", "弃权"];
 
 /// All totals of a poll.
 pub struct Totals<'a> {
@@ -145,7 +143,7 @@ fn matches_item(item: &CountedItem, asked: &Question) -> bool {
             asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && max_is_valid
         }
         Kind::Committee { .. } | Kind::Matter { .. } => {
-            asked.answers == STANDARD_ANSWERS && takes_one
+            asked.answers == FAVOUR_AGAINST_ABSTAIN && takes_one
         }
         Kind::Choice { answers, .. } => asked.answers == *answers && takes_one,
     }
@@ -210,9 +208,8 @@ fn decide_item(
     match (&item.kind, answers) {
         (Kind::Committee { committee, candidates, each }, _) => {
             let (turnout, options) = votes_in_favour(answers, candidates, *each)?;
-            Ok(DecisionItem::Committee(decide_committee(
-                item, committee, *each, turnout, options, struck,
-            )?))
+            let result = decide_committee(item, committee, *each, turnout, options, struck)?;
+            Ok(DecisionItem::Committee(result))
         }
         (Kind::Matter { subject }, [answers]) => {
             Ok(DecisionItem::Matter(decide_matter(&item.title, *subject, answers, blank)?))
@@ -421,23 +418,23 @@ pub(super) fn sentences<T: PartialEq>(
     blank: BlankBallots,
     describe: impl Fn(Language, &T) -> Vec<String>,
 ) -> Vec<Sentence> {
-    let other = match blank {
-        BlankBallots::Participates => BlankBallots::DoesNotParticipate,
-        BlankBallots::DoesNotParticipate => BlankBallots::Participates,
-    };
-    let both = |reading: &T| {
-        describe(Language::Chinese, reading).into_iter().zip(describe(Language::English, reading))
-    };
-
-    let mut sentences: Vec<Sentence> =
-        both(&readings.by_rule).map(|(zh, en)| Sentence { zh, en }).collect();
+    let mut sentences = pair_sentences(|_| "", |language| describe(language, &readings.by_rule));
     if readings.otherwise != readings.by_rule {
-        let label = |language| reading_label(language, Some(other));
-        let labelled = |(zh, en)| Sentence {
-            zh: format!("{}{zh}", label(Language::Chinese)),
-            en: format!("{}{en}", label(Language::English)),
-        };
-        sentences.extend(both(&readings.otherwise).map(labelled));
+        let label = |language| reading_label(language, Some(blank.other()));
+        sentences.extend(pair_sentences(label, |language| describe(language, &readings.otherwise)));
     }
     sentences
+}
+
+/// Pairs the lines of both languages, and puts `label` before each.
+pub(super) fn pair_sentences(
+    label: impl Fn(Language) -> &'static str,
+    describe: impl Fn(Language) -> Vec<String>,
+) -> Vec<Sentence> {
+    let both = describe(Language::Chinese).into_iter().zip(describe(Language::English));
+    let to_sentence = |(zh, en)| Sentence {
+        zh: format!("{}{zh}", label(Language::Chinese)),
+        en: format!("{}{en}", label(Language::English)),
+    };
+    both.map(to_sentence).collect()
 }

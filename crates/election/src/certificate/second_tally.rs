@@ -5,6 +5,7 @@
 //! show that each of these owners received a ballot and was warned about the effect of not voting.
 
 use super::content::Sentence;
+use super::decide::pair_sentences;
 use super::decision::{Decision, DecisionItem};
 use super::items::{CountedItem, Kind};
 use crate::outcome::{
@@ -67,8 +68,10 @@ pub(crate) fn follow_majorities(
     let tally_item = |(at, (item, result)): (usize, (&CountedItem, &DecisionItem))| {
         let struck = select(strikes, at);
         let reading = follow(item, result, &struck, silent, blank)?;
-        let sentences = reading
-            .map(|reading| labelled(|language| describe(language, result, &reading, &struck)));
+        let label = |language| reading_label(language, None);
+        let sentences = reading.map(|reading| {
+            pair_sentences(label, |language| describe(language, result, &reading, &struck))
+        });
 
         Ok(SecondTallyItem { title: item.title.clone(), sentences: sentences.unwrap_or_default() })
     };
@@ -149,26 +152,11 @@ fn describe(
             let named: Vec<(&str, Weight)> = names.zip(votes.iter().copied()).collect();
 
             let mut lines = vec![participation_sentence(language, reading.took_part, total)];
-            lines.extend(choice_sentences(
-                language,
-                &result.title,
-                result.majority,
-                &named,
-                reading,
-            ));
+            let title = &result.title;
+            lines.extend(choice_sentences(language, title, result.majority, &named, reading));
             lines
         }
         // `follow` gives each result a reading of its own type.
         _ => Vec::new(),
     }
-}
-
-fn labelled(describe: impl Fn(Language) -> Vec<String>) -> Vec<Sentence> {
-    let label = |language, text: String| format!("{}{text}", reading_label(language, None));
-    let both = describe(Language::Chinese).into_iter().zip(describe(Language::English));
-    both.map(|(zh, en)| Sentence {
-        zh: label(Language::Chinese, zh),
-        en: label(Language::English, en),
-    })
-    .collect()
 }

@@ -3,10 +3,10 @@
 use serde::Serialize;
 
 use super::Subject;
-use crate::certificate::DecisionItem;
+use crate::certificate::{DecisionItem, ItemStanding, Verdict};
 use crate::outcome::{
-    CommitteeVerdict, Disputed, Majority, MatterVerdict, Readings, Uncertainty, compare_ranks,
-    least_participation, participates,
+    Disputed, Majority, MatterVerdict, Readings, Uncertainty, compare_ranks, least_participation,
+    participates,
 };
 use crate::rules::Ranking;
 use crate::weight::Weight;
@@ -103,7 +103,7 @@ impl<'a> Item<'a> {
     /// Whether the head counts alone show that the quorum or a win could be lost, which implies
     /// [`Self::could_change`] whatever the areas are. Every voter must have an area of 1.
     pub(super) fn could_lose_by_people(&self, disputed: Disputed, omitted: Weight) -> bool {
-        if !self.has_quorum() {
+        if ItemStanding::of(self.result, false).status == Verdict::TooFewTookPart {
             return false;
         }
         let Some(uncertainty) = self.bound(disputed, omitted) else { return true };
@@ -129,21 +129,6 @@ impl<'a> Item<'a> {
                 uncertainty.could_cross(Majority::Ordinary, self.votes_for(self.contenders.len()))
             }
             _ => false,
-        }
-    }
-
-    /// This follows the stated verdict, because head counts cannot show a lack of area.
-    fn has_quorum(&self) -> bool {
-        match self.result {
-            DecisionItem::Matter(matter) => {
-                matter.readings.by_rule.verdict != MatterVerdict::TooFewTookPart
-            }
-            DecisionItem::Choice(choice) => {
-                choice.readings.by_rule.verdict != MatterVerdict::TooFewTookPart
-            }
-            DecisionItem::Committee(election) => {
-                election.readings.by_rule.verdict != CommitteeVerdict::TooFewTookPart
-            }
         }
     }
 

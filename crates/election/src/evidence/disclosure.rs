@@ -161,14 +161,7 @@ impl Disclosure {
     }
 
     fn describe_electorate(&self) -> Vec<Text<String>> {
-        let ElectorateChanges {
-            published,
-            removed,
-            added,
-            renamed,
-            numbers_changed,
-            roll_versions,
-        } = self.electorate;
+        let ElectorateChanges { published, removed, added, roll_versions, .. } = self.electorate;
         let roll = if removed != Weight::ZERO || added != Weight::ZERO {
             let [published_zh, published_en] = spell(published);
             let [removed_zh, removed_en] = spell(removed);
@@ -195,27 +188,24 @@ impl Disclosure {
             ]
         };
 
-        let counted = [
-            (
-                renamed,
+        let remarks = [
+            Some(roll),
+            describe_count(
+                self.electorate.renamed,
                 [
                     "户在发布以后改了姓名或共有人。",
                     "Homes whose names or co-owners changed after the publication",
                 ],
             ),
-            (
-                numbers_changed,
+            describe_count(
+                self.electorate.numbers_changed,
                 [
                     "户的手机号在发布以后由工作人员更改或补登。",
                     "Homes whose phone number the staff changed or added",
                 ],
             ),
         ];
-
-        [roll]
-            .into_iter()
-            .chain(counted.into_iter().filter_map(|(count, label)| describe_count(count, label)))
-            .collect()
+        remarks.into_iter().flatten().collect()
     }
 
     fn describe_earlier_changes(&self) -> Option<Text<String>> {

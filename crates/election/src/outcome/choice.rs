@@ -62,22 +62,14 @@ impl Choice {
 
         let decide = |favour: &Weight| {
             let rest = all.less(*favour).less(*against);
-            Matter::decide(
-                majority,
-                MatterVotes { turnout, favour: *favour, against: *against, abstain: rest },
-                blank,
-            )
+            let votes = MatterVotes { turnout, favour: *favour, against: *against, abstain: rest };
+            Matter::decide(majority, votes, blank)
         };
         let offers = votes.iter().map(decide).collect::<Result<Vec<_>, _>>()?;
 
         let read_by = |reading: fn(&Matter) -> MatterReading| {
-            read(
-                &offers
-                    .iter()
-                    .map(|offer| (offer.votes.favour, reading(offer)))
-                    .collect::<Vec<_>>(),
-                run_off,
-            )
+            let readings = offers.iter().map(|offer| (offer.votes.favour, reading(offer)));
+            read(&readings.collect::<Vec<_>>(), run_off)
         };
         let readings = Readings {
             by_rule: read_by(|offer| offer.readings.by_rule)?,

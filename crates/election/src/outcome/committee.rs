@@ -5,8 +5,8 @@ use std::cmp::Ordering;
 
 use serde::{Deserialize, Serialize};
 
-use super::majority::{Approval, Both, Majority, Standing, times};
-use super::turnout::{OutcomeFault, Participation, Readings, Turnout};
+use super::majority::{Approval, Both, Majority, Standing, participates, participation, times};
+use super::turnout::{OutcomeFault, Readings, Turnout};
 use crate::rules::{BlankBallots, Ranking};
 use crate::weight::Weight;
 
@@ -120,7 +120,6 @@ impl Committee {
         struck: &[usize],
         took_part: Weight,
     ) -> CommitteeReading {
-        let participation = Participation::of(took_part, votes.turnout.total);
         let approvals: Vec<Approval> = votes
             .favour
             .iter()
@@ -129,14 +128,14 @@ impl Committee {
 
         let mut reading = CommitteeReading {
             took_part,
-            participation: participation.standing,
+            participation: participation(took_part, votes.turnout.total),
             approvals,
             elected: Vec::new(),
             alternates: Vec::new(),
             ties: Vec::new(),
             verdict: CommitteeVerdict::TooFewTookPart,
         };
-        if participation.reached {
+        if participates(took_part, votes.turnout.total) {
             self.fill_seats(votes, struck, &mut reading);
         }
         reading

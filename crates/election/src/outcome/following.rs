@@ -58,14 +58,8 @@ pub fn followed_choice(
 
     let [offers @ .., against, _] = answers.as_slice() else { return Err(OutcomeFault::OtherItem) };
     let read_offer = |favour: &Weight| {
-        (
-            *favour,
-            read(
-                *majority,
-                &MatterVotes { favour: *favour, against: *against, ..*votes },
-                new_turnout,
-            ),
-        )
+        let votes = MatterVotes { favour: *favour, against: *against, ..*votes };
+        (*favour, read(*majority, &votes, new_turnout))
     };
     let reading = choice::read(&offers.iter().map(read_offer).collect::<Vec<_>>(), None)?;
     Ok(Some((answers, reading)))

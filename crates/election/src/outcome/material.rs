@@ -46,17 +46,14 @@ pub(super) fn measures(
         return Err(OutcomeFault::MoreThanRoll);
     }
 
-    let measure = |favour, took_part, total, removed, added| Measure {
-        favour,
-        took_part,
-        total,
-        removed,
-        added,
+    let measure = |of: fn(Weight) -> u64| Measure {
+        favour: of(favour),
+        took_part: of(took_part),
+        total: of(total),
+        removed: of(removed),
+        added: of(added),
     };
-    Ok([
-        measure(favour.people, took_part.people, total.people, removed.people, added.people),
-        measure(favour.area, took_part.area, total.area, removed.area, added.area),
-    ])
+    Ok([measure(|weight| weight.people), measure(|weight| weight.area)])
 }
 
 /// Whether this count could fall short. Turnout is lowest if every removable ballot is removed.

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::majority::{Approval, Both, Majority, Standing};
-use super::turnout::{OutcomeFault, Participation, Readings, Turnout};
+use super::majority::{Approval, Both, Majority, Standing, participates, participation};
+use super::turnout::{OutcomeFault, Readings, Turnout};
 use crate::rules::BlankBallots;
 use crate::weight::Weight;
 
@@ -78,10 +78,10 @@ impl Matter {
 }
 
 pub(super) fn read(majority: Majority, votes: &MatterVotes, took_part: Weight) -> MatterReading {
-    let participation = Participation::of(took_part, votes.turnout.total);
+    let participation = participation(took_part, votes.turnout.total);
     let approval = majority.approval(votes.favour, took_part);
 
-    let verdict = if !participation.reached {
+    let verdict = if !participates(took_part, votes.turnout.total) {
         MatterVerdict::TooFewTookPart
     } else if approval.carried {
         MatterVerdict::Carried
@@ -90,5 +90,5 @@ pub(super) fn read(majority: Majority, votes: &MatterVotes, took_part: Weight) -
     } else {
         MatterVerdict::NoDecision
     };
-    MatterReading { took_part, participation: participation.standing, approval, verdict }
+    MatterReading { took_part, participation, approval, verdict }
 }

@@ -3,6 +3,7 @@
 
 use super::choice::ChoiceReading;
 use super::committee::{CommitteeReading, CommitteeVerdict, Seating};
+use super::majority::{Approval, participates, participation};
 use super::majority::{Both, Majority, Standing};
 use super::matter::{MatterReading, MatterVerdict};
 use crate::language::Language::{self, Chinese, English};
@@ -45,32 +46,34 @@ fn describe_comparison(
     }
 }
 
-fn quorum_wording(language: Language) -> impl Fn(Standing) -> &'static str {
-    move |standing| match (language, standing) {
+fn describe_quorum(language: Language, standing: Both<Standing>) -> String {
+    describe_comparison(language, standing, |standing| match (language, standing) {
         (Chinese, Standing::Above) => "超过三分之二",
         (Chinese, Standing::Exactly) => "达到三分之二",
         (Chinese, Standing::Below) => "未达到三分之二",
         (English, Standing::Above) => "more than two thirds",
         (English, Standing::Exactly) => "exactly two thirds",
-        (English, Standing::Below) => "less than two thirds",
-    }
+        (English, Standing::Below) => "less than  two thirds",
+    })
 }
 
-fn majority_wording(language: Language, majority: Majority) -> impl Fn(Standing) -> &'static str {
-    move |standing| match (language, majority, standing) {
-        (Chinese, Majority::Ordinary, Standing::Above) => "过半数",
-        (Chinese, Majority::Ordinary, Standing::Exactly) => "恰为半数、未过半数",
-        (Chinese, Majority::Ordinary, Standing::Below) => "未过半数",
-        (Chinese, Majority::Special, Standing::Above) => "超过四分之三",
-        (Chinese, Majority::Special, Standing::Exactly) => "达到四分之三",
-        (Chinese, Majority::Special, Standing::Below) => "未达到四分之三",
-        (English, Majority::Ordinary, Standing::Above) => "more than half",
-        (English, Majority::Ordinary, Standing::Exactly) => "exactly half, not more",
-        (English, Majority::Ordinary, Standing::Below) => "not more than half",
-        (English, Majority::Special, Standing::Above) => "more than three quarters",
-        (English, Majority::Special, Standing::Exactly) => "exactly three quarters",
-        (English, Majority::Special, Standing::Below) => "less than three quarters",
-    }
+fn describe_approval(language: Language, majority: Majority, approval: Approval) -> String {
+    describe_comparison(language, approval.standing, |standing| {
+        match (language, majority, standing) {
+            (Chinese, Majority::Ordinary, Standing::Above) => "过半数",
+            (Chinese, Majority::Ordinary, Standing::Exactly) => "恰为半数、未过半数",
+            (Chinese, Majority::Ordinary, Standing::Below) => "未过半数",
+            (Chinese, Majority::Special, Standing::Above) => "超过四分之三",
+            (Chinese, Majority::Special, Standing::Exactly) => "达到四分之三",
+            (Chinese, Majority::Special, Standing::Below) => "未达到四分之三",
+            (English, Majority::Ordinary, Standing::Above) => "more than half",
+            (English, Majority::Ordinary, Standing::Exactly) => "exactly half, not more",
+            (English, Majority::Ordinary, Standing::Below) => "not more than half",
+            (English, Majority::Special, Standing::Above) => "more than three quarters",
+            (English, Majority::Special, Standing::Exactly) => "exactly three quarters",
+            (English, Majority::Special, Standing::Below) => "less than  three quarters",
+        }
+    })
 }
 
 /// States whether the quorum was reached (Civil Code, article 278, second paragraph).
@@ -107,31 +110,20 @@ pub(crate) fn participation_in_figures(
     took_part: Weight,
     total: Weight,
 ) -> String {
-    let participation = super::turnout::Participation::of(took_part, total);
     let part = describe_weight(language, took_part);
     let all = describe_weight(language, total);
-    let standing = describe_comparison(language, participation.standing, quorum_wording(language));
-
-    match (language, participation.reached) {
-        (Chinese, true) => {
-            format!(
-                "参加表决的业主 {part}（全体 {all}），{standing}，表决有效（民法典第二百七十八条）。"
-            )
-        }
-        (Chinese, false) => {
-            format!(
-                "参加表决的业主 {part}（全体 {all}），{standing}，未达参与比例，未形成有效决定（民法典第二百七十八条）。"
-            )
-        }
-        (English, true) => {
-            format!(
-                "{part} took part of {all}, {standing}: the vote is valid (Civil Code, article 278)."
-            )
-        }
-        (English, false) => {
-            format!(
-                "{part} took part of {all}, {standing}: too few for an effective decision (Civil Code, article 278)."
-            )
+    let standing = describe_quorum(language, participation(took_part, total));
+    let [zh, en] = if participates(took_part, total) {
+        ["表决有效", "the vote is valid"]
+    } else {
+        ["未达参与比例，未形成有效决定", "too few for an effective decision"]
+    };
+    match language {
+        Chinese => format!(
+            "参加表决的业主 {part}（全体 {all}），{standing}，{zh}（民法典第二百七十八条）。"
+        ),
+        English => {
+            format!("{part} took part of {all}, {standing}: {en} (Civil Code, article 278).")
         }
     }
 }
@@ -159,11 +151,7 @@ pub(crate) fn matter_in_figures(
     reading: &MatterReading,
 ) -> String {
     let votes = describe_weight(language, favour);
-    let standing = describe_comparison(
-        language,
-        reading.approval.standing,
-        majority_wording(language, majority),
-    );
+    let standing = describe_approval(language, majority, reading.approval);
 
     let verdict = match (language, reading.verdict) {
         (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定",
@@ -197,11 +185,7 @@ pub fn candidate_sentence(
 ) -> String {
     let Some(approval) = reading.approvals.get(candidate) else { return String::new() };
     let votes = describe_weight(language, favour);
-    let standing = describe_comparison(
-        language,
-        approval.standing,
-        majority_wording(language, Majority::Ordinary),
-    );
+    let standing = describe_approval(language, Majority::Ordinary, *approval);
 
     let [chinese, english] = reading.seating().describe_place(candidate, approval.carried);
     match language {
@@ -224,11 +208,7 @@ pub fn struck_sentence(
     let Some(approval) = reading.approvals.get(strike.candidate) else { return String::new() };
     let name = &strike.name;
     let votes = describe_weight(language, favour);
-    let standing = describe_comparison(
-        language,
-        approval.standing,
-        majority_wording(language, Majority::Ordinary),
-    );
+    let standing = describe_approval(language, Majority::Ordinary, *approval);
 
     let effect = strike.describe_effect(language);
     match language {
@@ -281,39 +261,28 @@ impl Seating {
     pub(crate) fn describe(&self, language: Language, seats: usize) -> String {
         let elected = self.elected.len();
         let open: usize = self.ties.iter().map(|tie| tie.seats).sum();
-        match (language, self.verdict) {
-            (Chinese, CommitteeVerdict::TooFewTookPart) => {
-                "业主委员会选举未达参与比例，未形成有效决定。".to_owned()
+        let [zh, en] = match self.verdict {
+            CommitteeVerdict::TooFewTookPart => {
+                let text = [
+                    "业主委员会选举未达参与比例，未形成有效决定。",
+                    "Election of the committee: too few took part, no effective decision.",
+                ];
+                return language.select(text).to_owned();
             }
-            (Chinese, CommitteeVerdict::TooFewElected) => {
-                format!("应选 {seats} 人，当选 {elected} 人，不足最低人数，业主委员会未能产生。")
-            }
-            (Chinese, CommitteeVerdict::Tied) => {
-                format!("应选 {seats} 人，当选 {elected} 人，另有 {open} 席得票相同，待定。")
-            }
-            (Chinese, CommitteeVerdict::SeatsEmpty) => {
-                format!("应选 {seats} 人，当选 {elected} 人，有缺额。")
-            }
-            (Chinese, CommitteeVerdict::Complete) => {
-                format!("应选 {seats} 人，当选 {elected} 人。")
-            }
-            (English, CommitteeVerdict::TooFewTookPart) => {
-                "Election of the committee: too few took part, no effective decision.".to_owned()
-            }
-            (English, CommitteeVerdict::TooFewElected) => {
-                format!(
-                    "{elected} elected for {seats} seats, fewer than the least number: no committee comes about."
-                )
-            }
-            (English, CommitteeVerdict::Tied) => {
-                format!("{elected} elected for {seats} seats; a tie leaves {open} open.")
-            }
-            (English, CommitteeVerdict::SeatsEmpty) => {
-                format!("{elected} elected for {seats} seats; the others stay empty.")
-            }
-            (English, CommitteeVerdict::Complete) => {
-                format!("{elected} elected for {seats} seats.")
-            }
+            CommitteeVerdict::TooFewElected => [
+                "，不足最低人数，业主委员会未能产生",
+                ", fewer than the least number: no committee comes about",
+            ],
+            CommitteeVerdict::Tied => [
+                &*format!("，另有 {open} 席得票相同，待定"),
+                &*format!("; a tie leaves {open} open"),
+            ],
+            CommitteeVerdict::SeatsEmpty => ["，有缺额", "; the others stay empty"],
+            CommitteeVerdict::Complete => ["", ""],
+        };
+        match language {
+            Chinese => format!("应选 {seats} 人，当选 {elected} 人{zh}。"),
+            English => format!("{elected} elected for {seats} seats{en}."),
         }
     }
 }
@@ -333,8 +302,7 @@ pub fn choice_sentences(
 
     let offers = answers.iter().zip(&reading.approvals).map(|((name, favour), approval)| {
         let votes = describe_weight(language, *favour);
-        let standing =
-            describe_comparison(language, approval.standing, majority_wording(language, majority));
+        let standing = describe_approval(language, majority, *approval);
         match language {
             Chinese => format!("“{name}”得到 {votes}同意，{standing}。"),
             English => format!("“{name}”: {votes} in favour, {standing} of those who took part."),

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::majority::{Both, Standing, participates, participation};
 use crate::rules::BlankBallots;
 use crate::weight::{MAX, Weight};
 
@@ -22,11 +21,8 @@ pub struct Turnout {
 impl Turnout {
     /// Returns the turnout under the given rule for blank and invalid ballots.
     pub fn took_part(&self, rule: BlankBallots) -> Result<Weight, OutcomeFault> {
-        let all = self
-            .valid
-            .plus(self.blank)
-            .and_then(|sum| sum.plus(self.invalid))
-            .ok_or(OutcomeFault::TooLarge)?;
+        let all =
+            Weight::sum([self.valid, self.blank, self.invalid]).ok_or(OutcomeFault::TooLarge)?;
         if !self.total.within(Weight { people: MAX, area: MAX }) {
             return Err(OutcomeFault::TooLarge);
         }
@@ -56,19 +52,6 @@ impl Turnout {
     }
 }
 
-/// Whether an item reached the quorum of two thirds of both people and area.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-pub(super) struct Participation {
-    pub(super) standing: Both<Standing>,
-    pub(super) reached: bool,
-}
-
-impl Participation {
-    pub(super) fn of(took_part: Weight, total: Weight) -> Self {
-        Self { standing: participation(took_part, total), reached: participates(took_part, total) }
-    }
-}
-
 /// An outcome computed both with and without blank and invalid ballots in the turnout. Both
 /// versions are published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -84,11 +67,7 @@ impl<T> Readings<T> {
         rule: BlankBallots,
         reading: impl Fn(BlankBallots) -> Result<T, OutcomeFault>,
     ) -> Result<Self, OutcomeFault> {
-        let other = match rule {
-            BlankBallots::Participates => BlankBallots::DoesNotParticipate,
-            BlankBallots::DoesNotParticipate => BlankBallots::Participates,
-        };
-        Ok(Self { by_rule: reading(rule)?, otherwise: reading(other)? })
+        Ok(Self { by_rule: reading(rule)?, otherwise: reading(rule.other())? })
     }
 }
 

@@ -176,6 +176,16 @@ pub enum BlankBallots {
     DoesNotParticipate,
 }
 
+impl BlankBallots {
+    /// The opposite rule, under which a result is also read for comparison.
+    pub(crate) const fn other(self) -> Self {
+        match self {
+            Self::Participates => Self::DoesNotParticipate,
+            Self::DoesNotParticipate => Self::Participates,
+        }
+    }
+}
+
 /// How right holders are grouped into voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]

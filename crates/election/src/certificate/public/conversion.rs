@@ -76,12 +76,8 @@ impl Converter {
         let readings = convert_readings(&item.readings, |reading| {
             let (took_part, participation) = self.took_part(reading.took_part.people)?;
             let approval = convert_approval(&reading.approval);
-            Some(PublicMatterReading {
-                took_part,
-                participation,
-                approval,
-                verdict: reading.verdict,
-            })
+            let verdict = reading.verdict;
+            Some(PublicMatterReading { took_part, participation, approval, verdict })
         })?;
 
         Some(PublicMatter {

@@ -227,15 +227,9 @@ fn describe_election(
         let strike = struck.iter().find(|strike| strike.candidate == candidate);
         let [zh, en] = seating.describe_place(candidate, approval.carried);
 
-        lines.push(match (language, strike) {
-            (Chinese, Some(strike)) => {
-                let effect = strike.describe_effect(language);
-                format!("{name}得到 {votes}同意，{standing}；{effect}。")
-            }
-            (English, Some(strike)) => {
-                let effect = strike.describe_effect(language);
-                format!("{name}: {votes} in favour, {standing}; {effect}.")
-            }
+        lines.push(match (language, strike.map(|strike| strike.describe_effect(language))) {
+            (Chinese, Some(effect)) => format!("{name}得到 {votes}同意，{standing}；{effect}。"),
+            (English, Some(effect)) => format!("{name}: {votes} in favour, {standing}; {effect}."),
             (_, None) if is_nobody(took_part) => nobody_sentence(language, name),
             (Chinese, None) => {
                 format!("{name}得到 {votes}同意，{standing}，{zh}（民法典第二百七十八条）。")

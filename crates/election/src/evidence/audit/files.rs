@@ -58,12 +58,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
             (has_list, &[file::OPENING, file::HASHES, file::END]),
             (has_list && is_full, &[file::LINES]),
         ];
-        let needed: Vec<&str> = groups
-            .iter()
-            .filter(|(applies, _)| *applies)
-            .flat_map(|(_, names)| *names)
-            .copied()
-            .collect();
+        let applicable = groups.iter().filter(|(applies, _)| *applies);
+        let needed: Vec<&str> = applicable.flat_map(|(_, names)| *names).copied().collect();
 
         for name in needed.iter().copied().chain(self.manifest.files.keys().map(String::as_str)) {
             Check::FileMissing.require(self.has(name), name)?;

@@ -102,12 +102,8 @@ impl PostedText<'_> {
         let erased = "已过保存期限";
         if self.find_sentence(erased).is_some() {
             let [_days, numbers] = self.read_numbers(erased);
-            return EarlierChanges {
-                removed: 0,
-                added: 0,
-                numbers: to_count(numbers),
-                is_roll_erased: true,
-            };
+            let numbers = to_count(numbers);
+            return EarlierChanges { removed: 0, added: 0, numbers, is_roll_erased: true };
         }
 
         let [_days, removed, added, numbers] = self.read_numbers("天内，名册减少");
