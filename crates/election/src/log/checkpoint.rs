@@ -71,10 +71,8 @@ impl fmt::Display for Checkpoint {
 impl Checkpoint {
     /// Reads the text.
     fn parse(text: &str) -> Result<Self, CheckpointFault> {
-        let mut lines = text.split('\n');
-        let (Some(origin), Some(size), Some(root), Some(""), None) =
-            (lines.next(), lines.next(), lines.next(), lines.next(), lines.next())
-        else {
+        let lines: Vec<&str> = text.split('\n').collect();
+        let [origin, size, root, ""] = lines[..] else {
             return Err(CheckpointFault::Form);
         };
 

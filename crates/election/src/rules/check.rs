@@ -32,7 +32,9 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
         && rules.id.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
     faults.require(id, "id", "must be one or more of a-z, 0-9 and -");
     faults.require(!rules.name.trim().is_empty(), "name", "must not be empty");
-    sources(rules, &mut faults);
+    for (key, _, source) in grounds(rules) {
+        faults.require(!source.trim().is_empty(), &format!("{key}.source"), "must not be empty");
+    }
 
     faults.period("prep_limit_days", rules.prep_limit_days.value, 1, MAX_DAYS, "");
     faults.period("roll_publish_days", rules.roll_publish_days.value, 1, MAX_DAYS, "");
@@ -111,13 +113,6 @@ fn seats(seats: Seats, max_seats: u16, faults: &mut Faults) {
         "seats.value.small_seats",
         "must be odd, at least 3 and below min, or 0 if small_households is 0",
     );
-}
-
-/// Checks that every value has a source.
-fn sources(rules: &Rules, faults: &mut Faults) {
-    for (key, _, source) in grounds(rules) {
-        faults.require(!source.trim().is_empty(), &format!("{key}.source"), "must not be empty");
-    }
 }
 
 /// Lists every rule's key, basis and source.

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use super::calendar::{Calendar, Holiday};
 use super::profile::{BuiltIn, RuleSet, RulesFault};
+use super::profile::{deserialize, read_text, syntax_fault};
 use super::values::{Basis, Ruled};
 use super::{Adjustment, adjusted};
 
@@ -38,18 +39,12 @@ struct File {
 impl HolidayTable {
     /// Parses a holiday file and checks that it can be merged into each [`BuiltIn`] rule set.
     pub fn parse(bytes: &[u8]) -> Result<Self, RulesFault> {
-        let fault = |key: &str, reason: String| RulesFault { key: key.to_owned(), reason };
-        let text = std::str::from_utf8(bytes)
-            .map_err(|error| fault(".", format!("not UTF-8: {error}")))?;
-        let document = toml::Deserializer::parse(text)
-            .map_err(|error| fault(".", error.to_string().trim_end().to_owned()))?;
-        let File { calendar } = serde_path_to_error::deserialize(document).map_err(|error| {
-            fault(&error.path().to_string(), error.inner().message().trim_end().to_owned())
-        })?;
+        let document = toml::Deserializer::parse(read_text(bytes)?).map_err(syntax_fault)?;
+        let File { calendar } = deserialize(document, "")?;
 
         let Ruled { value, basis, source } = calendar;
         if value.years.is_empty() || value.years.iter().any(|year| !YEARS.contains(year)) {
-            return Err(fault(
+            return Err(RulesFault::new(
                 "calendar.value.years",
                 format!("expected at least one year from {} to {}", YEARS.start(), YEARS.end()),
             ));
@@ -57,13 +52,13 @@ impl HolidayTable {
 
         let known = |year: i16| value.years.contains(&year);
         if let Some(stray) = value.holidays.iter().find(|holiday| !touches(holiday, known)) {
-            return Err(fault(
+            return Err(RulesFault::new(
                 "calendar.value.holidays",
                 format!("{} is outside the years listed in `years`", stray.name),
             ));
         }
         if let Some(stray) = value.working_weekends.iter().find(|day| !belongs(**day, known)) {
-            return Err(fault(
+            return Err(RulesFault::new(
                 "calendar.value.working_weekends",
                 format!("{stray} is outside the years listed in `years`"),
             ));
@@ -72,36 +67,27 @@ impl HolidayTable {
         // A year without holidays means that the file is unfinished: 全国年节及纪念日放假办法 sets some for
         // every year.
         for year in &value.years {
-            if !value
-                .holidays
-                .iter()
-                .any(|holiday| holiday.from.year() == *year || holiday.to.year() == *year)
-            {
-                return Err(fault("calendar.value.holidays", format!("{year} has none")));
+            if !value.holidays.iter().any(|holiday| touches(holiday, |other| other == *year)) {
+                return Err(RulesFault::new("calendar.value.holidays", format!("{year} has none")));
             }
         }
 
         if source.trim().is_empty() {
-            return Err(fault("calendar.source", "must not be empty".into()));
+            return Err(RulesFault::new("calendar.source", "must not be empty"));
         }
         // Basis `L` is refused: no statute has these dates, so a rule from a file must not claim
         // one.
         if basis == Basis::L {
-            return Err(fault(
+            return Err(RulesFault::new(
                 "calendar.basis",
-                "expected `S` (announced by the State Council) or `A` (assumed)".into(),
+                "expected `S` (announced by the State Council) or `A` (assumed)",
             ));
         }
 
         let table = Self { value, basis, source };
         for built_in in BuiltIn::ALL {
             let text = table.joined(built_in.text())?;
-            if let Err(faults) = RuleSet::parse(text.as_bytes()) {
-                return Err(faults
-                    .into_iter()
-                    .next()
-                    .unwrap_or_else(|| fault(".", "cannot be added to any rule set".into())));
-            }
+            parse_rule_set(&text)?;
         }
         Ok(table)
     }
@@ -134,17 +120,14 @@ impl HolidayTable {
     /// Merges the years that `should_merge` selects. Its argument says whether the text already has the
     /// year.
     fn merge_into(&self, text: &str, should_merge: fn(bool) -> bool) -> Result<String, RulesFault> {
-        let set = RuleSet::parse(text.as_bytes());
-        let set = set.map_err(|faults| {
-            faults.into_iter().next().unwrap_or_else(|| document_fault("no rule set"))
-        })?;
+        let set = parse_rule_set(text)?;
         let existing = &set.rules().calendar;
         if existing.value.utc_offset_minutes != self.value.utc_offset_minutes {
             let reason = format!(
                 "{}: the rule sets have {}",
                 self.value.utc_offset_minutes, existing.value.utc_offset_minutes
             );
-            return Err(RulesFault { key: "calendar.value.utc_offset_minutes".into(), reason });
+            return Err(RulesFault::new("calendar.value.utc_offset_minutes", reason));
         }
 
         let value = self.overlay(&existing.value, |year| {
@@ -158,7 +141,7 @@ impl HolidayTable {
         let source = format!("{}; {}", existing.source, self.source);
         let change =
             Adjustment { key: "calendar".into(), value: calendar_to_json(&value), basis, source };
-        adjusted(text, &[change]).map_err(|fault| document_fault(&fault.to_string()))
+        adjusted(text, &[change]).map_err(|fault| RulesFault::new(".", fault.to_string()))
     }
 
     /// Merges this table into another one; for the selected years this one wins. Sorted by time, so
@@ -205,8 +188,11 @@ fn belongs(day: Date, is_selected: impl Fn(i16) -> bool) -> bool {
         || day.month() == 12 && day.year().checked_add(1).is_some_and(is_selected)
 }
 
-fn document_fault(reason: &str) -> RulesFault {
-    RulesFault { key: ".".into(), reason: reason.to_owned() }
+/// Parses a rule set, and reports only its first fault.
+fn parse_rule_set(text: &str) -> Result<RuleSet, RulesFault> {
+    RuleSet::parse(text.as_bytes()).map_err(|faults| {
+        faults.into_iter().next().unwrap_or_else(|| RulesFault::new(".", "no rule set"))
+    })
 }
 
 /// Converts a calendar to the value of an adjustment.

@@ -107,6 +107,12 @@ pub struct RulesFault {
     pub reason: String,
 }
 
+impl RulesFault {
+    pub(super) fn new(key: impl Into<String>, reason: impl Into<String>) -> Self {
+        Self { key: key.into(), reason: reason.into() }
+    }
+}
+
 /// A rule set and the digest of its text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RuleSet {
@@ -120,45 +126,34 @@ impl RuleSet {
     /// Parses the exact bytes of a `rules.toml`. If the file is well formed but invalid, returns
     /// all of its faults.
     pub fn parse(bytes: &[u8]) -> Result<Self, Vec<RulesFault>> {
+        let set = Self::read(bytes).map_err(|fault| vec![fault])?;
+        let mut faults = check::faults(&set.rules);
+        if set.formation.as_ref().is_some_and(|rule| rule.source.trim().is_empty()) {
+            faults.push(RulesFault::new("formation.source", "must not be empty"));
+        }
+        if faults.is_empty() { Ok(set) } else { Err(faults) }
+    }
+
+    /// Reads a rule set without checking its values.
+    fn read(bytes: &[u8]) -> Result<Self, RulesFault> {
+        let digest = Digest::of(bytes);
         let mut document = DeTable::parse(read_text(bytes)?).map_err(syntax_fault)?;
         let table = document.get_mut();
         let schema = table.get("schema").cloned().map(ValueDeserializer::from);
         match schema.and_then(|schema| i64::deserialize(schema).ok()) {
             None | Some(1) => {
-                let rules: Rules = deserialize(toml::Deserializer::from(document), "")?;
-                let faults = check::faults(&rules);
-                return Self::accept(bytes, rules, None, faults);
+                let rules = deserialize(toml::Deserializer::from(document), "")?;
+                Ok(Self { rules, formation: None, digest })
             }
-            Some(2) => {}
-            Some(_) => {
-                let reason = "only 1 and 2 are supported".into();
-                return Err(vec![RulesFault { key: "schema".into(), reason }]);
+            Some(2) => {
+                let formation = table.remove("formation").map(ValueDeserializer::from);
+                let rules = deserialize(toml::Deserializer::from(document), "")?;
+                let missing = || RulesFault::new(".", "missing field `formation`");
+                let formation = deserialize(formation.ok_or_else(missing)?, "formation.")?;
+                Ok(Self { rules, formation: Some(formation), digest })
             }
+            Some(_) => Err(RulesFault::new("schema", "only 1 and 2 are supported")),
         }
-
-        let formation = table.remove("formation").map(ValueDeserializer::from);
-        let rules: Rules = deserialize(toml::Deserializer::from(document), "")?;
-
-        let missing = || document_fault("missing field `formation`".to_owned());
-        let formation: Ruled<Formation> =
-            deserialize(formation.ok_or_else(missing)?, "formation.")?;
-
-        let mut faults = check::faults(&rules);
-        if formation.source.trim().is_empty() {
-            let reason = "must not be empty".into();
-            faults.push(RulesFault { key: "formation.source".into(), reason });
-        }
-        Self::accept(bytes, rules, Some(formation), faults)
-    }
-
-    fn accept(
-        bytes: &[u8],
-        rules: Rules,
-        formation: Option<Ruled<Formation>>,
-        faults: Vec<RulesFault>,
-    ) -> Result<Self, Vec<RulesFault>> {
-        let digest = Digest::of(bytes);
-        if faults.is_empty() { Ok(Self { rules, formation, digest }) } else { Err(faults) }
     }
 
     /// How many winners make a committee.
@@ -189,27 +184,23 @@ impl RuleSet {
     }
 }
 
-fn document_fault(reason: String) -> Vec<RulesFault> {
-    vec![RulesFault { key: ".".into(), reason }]
+pub(super) fn syntax_fault(error: impl Display) -> RulesFault {
+    RulesFault::new(".", error.to_string().trim_end())
 }
 
-fn syntax_fault(error: impl Display) -> Vec<RulesFault> {
-    document_fault(error.to_string().trim_end().to_owned())
-}
-
-fn read_text(bytes: &[u8]) -> Result<&str, Vec<RulesFault>> {
-    std::str::from_utf8(bytes).map_err(|error| document_fault(format!("not UTF-8: {error}")))
+pub(super) fn read_text(bytes: &[u8]) -> Result<&str, RulesFault> {
+    std::str::from_utf8(bytes).map_err(|error| RulesFault::new(".", format!("not UTF-8: {error}")))
 }
 
 /// Reads a part of a rule set. `prefix` is the path to that part.
-fn deserialize<'de, T: Deserialize<'de>>(
+pub(super) fn deserialize<'de, T: Deserialize<'de>>(
     part: impl Deserializer<'de, Error = toml::de::Error>,
     prefix: &str,
-) -> Result<T, Vec<RulesFault>> {
+) -> Result<T, RulesFault> {
     serde_path_to_error::deserialize(part).map_err(|error| {
         let key = format!("{prefix}{}", error.path());
         let reason = check::reason(&key, error.inner().message());
-        vec![RulesFault { key, reason }]
+        RulesFault { key, reason }
     })
 }
 
