@@ -50,13 +50,10 @@ export async function fetchPublishedPolls(): Promise<ListedPoll[]> {
 }
 
 /** The exact bytes of a poll's `election.json`. */
-export async function fetchElection(poll: string): Promise<Uint8Array | undefined> {
-  const response = await get(`${base(poll)}/opening/election.json`);
-  return response?.arrayBuffer().then((bytes) => new Uint8Array(bytes), () => undefined);
-}
+export const fetchElection = (poll: string): Promise<Uint8Array | undefined> => fetchBytes(`${base(poll)}/opening/election.json`);
 
-/** A page of a poll's log. */
-export async function fetchEntries(path: string, signal?: AbortSignal): Promise<Uint8Array | undefined> {
+/** Fetches a small file or a page of a poll's log. */
+export async function fetchBytes(path: string, signal?: AbortSignal): Promise<Uint8Array | undefined> {
   const response = await get(path, signal);
   return response?.arrayBuffer().then((bytes) => new Uint8Array(bytes), () => undefined);
 }

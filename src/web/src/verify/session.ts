@@ -11,7 +11,7 @@ import type { EvidenceState } from './evidence/state.ts';
 import { explainCertificate, isCertificate } from './certificate.ts';
 import type { Folder } from './folder.ts';
 import { joinSentences } from './sheet/sheet.ts';
-import { fetchElection, fetchEntries, fetchFile, fetchRecordAccess, toEvidencePath, toRecordPath } from './service.ts';
+import { fetchBytes, fetchElection, fetchFile, fetchRecordAccess, toEvidencePath, toRecordPath } from './service.ts';
 import { watchPace } from './time-left.ts';
 import { W } from './words.ts';
 import type { Audited, Held } from './work/messages.ts';
@@ -200,7 +200,7 @@ export function useSession(evidence?: EvidenceState) {
   async function fetchLaterFacts(): Promise<void> {
     let next = await updateDisclosure();
     for (let page = 0; next !== undefined && page < MAX_PAGES; page += 1) {
-      const fetched = await fetchEntries(next, fetching.signal);
+      const fetched = await fetchBytes(next, fetching.signal);
       if (fetching.signal.aborted) {
         opened.value = undefined;
         throw new GivenUp('stopped');
@@ -296,7 +296,7 @@ export function useSession(evidence?: EvidenceState) {
   async function holdWithLater(bytes: Uint8Array): Promise<Held> {
     let found = await team.hold(bytes, later);
     for (let page = 0; found.needs !== undefined && page < MAX_PAGES; page += 1) {
-      const fetched = await fetchEntries(found.needs);
+      const fetched = await fetchBytes(found.needs);
       const entries = fetched && entriesOf(fetched);
       if (!entries?.length) break;
       later = [...later, ...entries];

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** Shows the outcome and turnout for a valid file, or the failed checks for an invalid one. */
-import { Check, CircleHelp, X } from 'lucide';
-import { computed, onMounted, useTemplateRef } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import { computed } from 'vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { describeEdition } from '../edition.ts';
+import VerdictBand from '../evidence/VerdictBand.vue';
 import { summarize } from '../outcome.ts';
 import { isPaperOnly } from '../paper-only.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
@@ -32,26 +31,18 @@ const summary = computed(() => summarize(opened));
 const turnout = computed(() => (opened.kind === 'record' ? opened.report.participation : undefined));
 const scope = computed(() => (opened.kind === 'record' ? opened.report.extent : ''));
 
-// Focus the verdict so that screen readers announce it and keyboard navigation starts there.
-const card = useTemplateRef<HTMLElement>('card');
-onMounted(() => card.value?.focus({ preventScroll: true }));
-
 const describeScope = (label: string): Bilingual =>
   bilingual(`表决范围：${label}，只算这里的业主。`, `Only the owners of ${label} decide.`);
 const COMMA = bilingual('、', ', ');
 </script>
 
 <template>
-  <p v-if="poll?.name" class="poll" lang="zh-CN">{{ poll.name }}</p>
-  <div
-    ref="card"
-    class="card band verdict"
-    :class="isUndecided ? 'open' : holds ? 'passed' : 'failed'"
-    tabindex="-1"
-    role="status"
+  <VerdictBand
+    :subject="poll?.name"
+    :tone="isUndecided ? 'open' : holds ? 'passed' : 'failed'"
+    :headline="verdict"
+    has-turnout
   >
-    <span class="tile"><AppIcon :icon="isUndecided ? CircleHelp : holds ? Check : X" /></span>
-    <h2>{{ t(verdict) }}</h2>
     <template v-if="holds">
       <p><b>{{ t(summary[0]) }}</b></p>
       <p v-if="scope">{{ t(describeScope(scope)) }}</p>
@@ -82,5 +73,5 @@ const COMMA = bilingual('、', ', ');
       </p>
       <p><a href="#conclusion">{{ t(VERIFY_TEXTS.toConclusion) }}</a></p>
     </template>
-  </div>
+  </VerdictBand>
 </template>
