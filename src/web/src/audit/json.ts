@@ -10,6 +10,7 @@ export type DigestText = string;
 export const digestText = (reader: Reader): DigestText => reader.textThat(isPointText, 'a digest');
 /** A whole number that JSON can hold in any language. */
 export const wholeNumber = (reader: Reader): number => reader.count(Number.MAX_SAFE_INTEGER);
+export const readTexts = (reader: Reader): string[] => reader.list((entry) => entry.text());
 export const U32 = 0xffff_ffff;
 export const U16 = 0xffff;
 

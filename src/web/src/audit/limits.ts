@@ -25,6 +25,15 @@ const CREDENTIALS = limit(
   ],
 );
 
+const THIS_PROGRAM = limit(
+  'this_program',
+  ['这一页自己算得对不对。', 'Whether this program itself is correct.'],
+  [
+    '懂电脑的人可以用别人写的程序再查一遍，方法在下面。',
+    'You can cross-check with an independent program, as described below.',
+  ],
+);
+
 /** Of an archive. */
 export const ARCHIVE_LIMITS: readonly Limit[] = [
   // A ballot left out before it was chained leaves no trace in the file.
@@ -64,14 +73,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
       'That depends on both archives (people and area) and the paper ballots. See the certificate in the election record.',
     ],
   ),
-  limit(
-    'this_program',
-    ['这一页自己算得对不对。', 'Whether this program itself is correct.'],
-    [
-      '懂电脑的人可以用别人写的程序再查一遍，方法在下面。',
-      'You can cross-check with an independent program, as described below.',
-    ],
-  ),
+  THIS_PROGRAM,
 ];
 
 /** Of a record. */
@@ -96,12 +98,5 @@ export const RECORD_LIMITS: readonly Limit[] = [
     ['手机加密的是不是投票人自己的选择。', "Whether a voter's device encrypted what the voter chose."],
     ['投票时可以按“先检查加密”验证，也可以改投纸质选票。', 'Each voter can check the encryption before casting, or vote on paper.'],
   ),
-  limit(
-    'this_program',
-    ['这一页自己算得对不对。', 'Whether this program itself is correct.'],
-    [
-      '懂电脑的人可以用别人写的程序再查一遍，方法在下面。',
-      'You can cross-check with an independent program, as described below.',
-    ],
-  ),
+  THIS_PROGRAM,
 ];

@@ -498,8 +498,7 @@ class Audit {
     if (!trustees?.jointKey || !tally) return published;
     const opened = combine(trustees, tally, this.factors);
     for (const { owner, said: what } of checkSurplus(trustees, this.factors)) this.failShare(owner, what);
-    const lacking = 'en' in opened ? opened : undefined;
-    if (published || !lacking) this.trays.examine('quorum', trustees.groups.length);
+    if (published || !('en' in opened)) this.trays.examine('quorum', trustees.groups.length);
     if ('en' in opened) {
       if (published) this.fail('quorum', said(opened.zh, `result: ${opened.en}`));
       return published;
@@ -519,7 +518,7 @@ class Audit {
 
   close(reader: ArchiveReader, solving: boolean): Audited {
     const totals = this.open(solving);
-    const stage = this.stage();
+    const stage = this.last ? STAGE_AFTER[this.last] : 'nothing';
     const checks = this.trays.close(ARCHIVE_ORDER, (check) => isAtLeast(stage, NEEDED[check]));
     const { known, trustees = new Trustees(), credentials = new CredentialList(), ballots } = this.setup ?? {};
     const report: ArchiveReport = {
@@ -545,24 +544,6 @@ class Audit {
     };
     return { report, facts };
   }
-
-  private stage(): Stage {
-    switch (this.last) {
-      case undefined:
-        return 'nothing';
-      case 'Setup':
-      case 'Ballot':
-        return 'open';
-      case 'EndBallots':
-        return 'closed';
-      case 'EncryptedTally':
-        return 'tallied';
-      case 'PartialDecryption':
-        return 'decrypting';
-      case 'Result':
-        return 'result';
-    }
-  }
 }
 
 /** What is wrong with a ballot's bytes is said of the ballot; the other sentences name it already. */
@@ -586,4 +567,14 @@ const NEEDED: Readonly<Record<ArchiveCheck, Stage>> = {
   shares: 'decrypting',
   quorum: 'result',
   result: 'result',
+};
+
+/** The stage of an archive, by its furthest event. */
+const STAGE_AFTER: Readonly<Record<EventKind, Stage>> = {
+  Setup: 'open',
+  Ballot: 'open',
+  EndBallots: 'closed',
+  EncryptedTally: 'tallied',
+  PartialDecryption: 'decrypting',
+  Result: 'result',
 };

@@ -82,18 +82,18 @@ export class Group {
    */
   resolve(event: Event, offset: number, faults: ArchiveFault[]): Payload {
     const { height, type } = event;
+    const fail = (position: number, zh: string, en: string): void => {
+      faults.push(faultAt('digests', position, zh, en));
+    };
     const claimed: { role: Role; position: number; offset: number }[] = [];
     const claim = (role: Role, digest: DigestText | undefined): Member | undefined => {
       if (digest === undefined) return undefined;
       const found = this.take(digest);
       if (!found) {
-        faults.push(
-          faultAt(
-            'digests',
-            offset,
-            `记录 ${height}：少了${ROLE_NAMES[role]}，文件校验码 ${digest}`,
-            `event ${height}: its ${role} ${digest} is missing`,
-          ),
+        fail(
+          offset,
+          `记录 ${height}：少了${ROLE_NAMES[role]}，文件校验码 ${digest}`,
+          `event ${height}: its ${role} ${digest} is missing`,
         );
         return undefined;
       }
@@ -107,35 +107,23 @@ export class Group {
       if (!member) return undefined;
       const { value, fault } = read(member.body);
       if (fault && role === 'setup_data' && hasCertificate(member.body)) {
-        faults.push(
-          faultAt(
-            'digests',
-            member.offset,
-            '设定数据里有 credentials_certificate 一项，这里不接受',
-            'setup_data has the field credentials_certificate, which is not supported',
-          ),
+        fail(
+          member.offset,
+          '设定数据里有 credentials_certificate 一项，这里不接受',
+          'setup_data has the field credentials_certificate, which is not supported',
         );
       } else if (fault) {
         const place = at(`记录 ${height}：${ROLE_NAMES[role]}`, `event ${height}: its ${role}`, fault);
-        faults.push(faultAt('digests', member.offset, place.zh, place.en));
+        fail(member.offset, place.zh, place.en);
       }
       return value;
     };
 
     const kind = KIND_NAMES[type];
     if (type === 'EndBallots' && event.payload !== undefined) {
-      faults.push(
-        faultAt(
-          'digests',
-          offset,
-          `记录 ${height}（${kind}）不应指向任何内容`,
-          `event ${height} (${type}) must not have a payload`,
-        ),
-      );
+      fail(offset, `记录 ${height}（${kind}）不应指向任何内容`, `event ${height} (${type}) must not have a payload`);
     } else if (type !== 'EndBallots' && event.payload === undefined) {
-      faults.push(
-        faultAt('digests', offset, `记录 ${height}（${kind}）没有指明它的内容`, `event ${height} (${type}) has no payload`),
-      );
+      fail(offset, `记录 ${height}（${kind}）没有指明它的内容`, `event ${height} (${type}) has no payload`);
     }
     const payload = ((): Payload => {
       switch (type) {

@@ -56,13 +56,11 @@ export class ArchiveReader {
         this.members.time = time;
       } else {
         // Which of the two is right, the next member says; not one fault for every member.
-        this.faults.push(
-          faultAt(
-            'bytes',
-            136,
-            `开头写的时间与内容里的时间（${time}）不同`,
-            `the time in the BELENIOS header does not match the time in its body, ${time}`,
-          ),
+        this.fail(
+          'bytes',
+          136,
+          `开头写的时间与内容里的时间（${time}）不同`,
+          `the time in the BELENIOS header does not match the time in its body, ${time}`,
         );
       }
       return time;
@@ -98,7 +96,7 @@ export class ArchiveReader {
     const { value: event, fault } = readEvent(member.body);
     if (fault) {
       const { height } = this.chain;
-      this.faults.push(faultAt('chain', member.offset, `记录 ${height}：${fault.zh}`, `event ${height}: ${fault.en}`));
+      this.fail('chain', member.offset, `记录 ${height}：${fault.zh}`, `event ${height}: ${fault.en}`);
     }
     const offset = group.offset ?? member.offset;
     let content: Content | undefined;
@@ -114,38 +112,21 @@ export class ArchiveReader {
     const { parent, height, furthest } = this.chain;
     const found = event.height;
     if (found !== height) {
-      this.faults.push(
-        faultAt('chain', offset, `这里应是记录 ${height}，却是记录 ${found}`, `found event ${found}, expected event ${height}`),
-      );
+      this.fail('chain', offset, `这里应是记录 ${height}，却是记录 ${found}`, `found event ${found}, expected event ${height}`);
     }
     if (event.parent !== parent) {
-      const [is, should] = [event.parent, parent];
-      this.faults.push(
-        faultAt(
-          'chain',
-          offset,
-          `记录 ${found} 接的前一条不对：应是 ${should ?? '（无）'}，写的是 ${is ?? '（无）'}`,
-          `event ${found} has parent ${is ?? 'none'} instead of ${should ?? 'none'}`,
-        ),
+      this.fail(
+        'chain',
+        offset,
+        `记录 ${found} 接的前一条不对：应是 ${parent ?? '（无）'}，写的是 ${event.parent ?? '（无）'}`,
+        `event ${found} has parent ${event.parent ?? 'none'} instead of ${parent ?? 'none'}`,
       );
     }
     if (!mayFollow(event.type, furthest)) {
       const kind = KIND_NAMES[event.type];
-      this.faults.push(
-        furthest
-          ? faultAt(
-              'grammar',
-              offset,
-              `记录 ${found}：“${KIND_NAMES[furthest]}”之后不能再有“${kind}”`,
-              `event ${found}: ${event.type} cannot follow ${furthest}`,
-            )
-          : faultAt(
-              'grammar',
-              offset,
-              `记录 ${found}：文件应以“设定”开始，却是“${kind}”`,
-              `event ${found}: ${event.type} cannot follow the header; the first event must be Setup`,
-            ),
-      );
+      const zh = furthest ? `“${KIND_NAMES[furthest]}”之后不能再有“${kind}”` : `文件应以“设定”开始，却是“${kind}”`;
+      const after = furthest ?? 'the header; the first event must be Setup';
+      this.fail('grammar', offset, `记录 ${found}：${zh}`, `event ${found}: ${event.type} cannot follow ${after}`);
     }
   }
 
@@ -156,18 +137,16 @@ export class ArchiveReader {
     const offset = group.offset ?? end;
     if (!this.members.lost) {
       if (group.length > 0) {
-        this.faults.push(
-          faultAt(
-            'bytes',
-            end,
-            `文件到此结束，但最后 ${group.length} 段内容没有对应的记录`,
-            `the file ends after ${group.length} data members with no event after them`,
-          ),
+        this.fail(
+          'bytes',
+          end,
+          `文件到此结束，但最后 ${group.length} 段内容没有对应的记录`,
+          `the file ends after ${group.length} data members with no event after them`,
         );
       }
       group.reportUnreferenced(this.faults);
       if (this.events === 0) {
-        this.faults.push(faultAt('grammar', end, '文件结束了，一条记录也没有', 'the file contains no events'));
+        this.fail('grammar', end, '文件结束了，一条记录也没有', 'the file contains no events');
       }
     }
     return this.faults.length > 0 ? this.handOut(offset, undefined) : undefined;
@@ -177,6 +156,10 @@ export class ArchiveReader {
     const faults = this.faults;
     this.faults = [];
     return { offset, content, faults };
+  }
+
+  private fail(check: ArchiveFault['check'], offset: number, zh: string, en: string): void {
+    this.faults.push(faultAt(check, offset, zh, en));
   }
 }
 

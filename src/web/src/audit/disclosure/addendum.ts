@@ -1,6 +1,6 @@
 /** Facts that `yepiao/disclosure/v1` cannot express. They keep the field names that they have in the log. */
 import type { Reader } from '../../crypto/json.ts';
-import { digestText, wholeNumber, type DigestText } from '../json.ts';
+import { digestText, readTexts, wholeNumber, type DigestText } from '../json.ts';
 import { equals, lessOf, readWeight, writeWeight, ZERO, type Weight } from '../outcome/weight.ts';
 import { MAX_COUNT } from './incident.ts';
 
@@ -20,7 +20,6 @@ export type Addendum = Readonly<
   | { kind: 'unknown' }
 >;
 
-const readNames = (reader: Reader): string[] => reader.list((name) => name.text());
 const readCount = (reader: Reader): number => reader.count(MAX_COUNT);
 
 /** Accepts unknown kinds, so that later versions can add some without making their records invalid here. */
@@ -29,7 +28,7 @@ export function readAddendum(reader: Reader): Addendum {
   switch (kind) {
     case 'linked_accounts': {
       const { names, count, weight } = reader.fields(['count', 'kind', 'names', 'weight']);
-      return { kind, names: readNames(names), count: readCount(count), weight: readWeight(weight) };
+      return { kind, names: readTexts(names), count: readCount(count), weight: readWeight(weight) };
     }
     case 'replacement_counted':
     case 'objections_upheld':
@@ -42,7 +41,7 @@ export function readAddendum(reader: Reader): Addendum {
       return {
         kind,
         box: fields.box.text(),
-        names: readNames(fields.names),
+        names: readTexts(fields.names),
         count: readCount(fields.count),
         minutes: readCount(fields.minutes),
         time: fields.time.text(),

@@ -13,6 +13,11 @@ export function summarizeIncident(
   const { noun, measure, singular, plural, capitalized, damage } = returned;
   const names = joinNames(staff);
 
+  const notCounted = (zh: string, en: string): Bilingual =>
+    bilingual(
+      `有 ${count} ${measure}${noun}没有计入，因为${zh}。`,
+      `${capitalized} not counted because ${en}: ${count}.`,
+    );
   const sentences: Record<Incident['kind'], Bilingual> = {
     staff_invited: bilingual(
       `${names.zh}的账号是会议公告发出后才邀请的，有的操作是在没有同事当面确认时做的，不能排除由邀请人操作。`,
@@ -66,38 +71,14 @@ export function summarizeIncident(
       `有 ${count} 户交回了不止一${measure}${noun}，由${names.zh}认定哪一${measure}是业主的。`,
       `Voters with several ${plural} for whom ${names.en} decided which one counts: ${count}.`,
     ),
-    envelope_unsigned: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为没有签名。`,
-      `${capitalized} not counted because they were not signed: ${count}.`,
-    ),
-    envelope_not_the_voter: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为不是业主本人或代理人交的。`,
-      `${capitalized} not counted because they came from neither the voter nor a proxy: ${count}.`,
-    ),
-    envelope_torn: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为已经${damage.zh}。`,
-      `${capitalized} not counted because they were ${damage.en}: ${count}.`,
-    ),
-    envelope_spoiled: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为业主写错了。`,
-      `${capitalized} not counted because the voter had spoiled the ballot: ${count}.`,
-    ),
-    envelope_faulty: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为有别的问题。`,
-      `${capitalized} not counted because of another defect: ${count}.`,
-    ),
-    envelope_late: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为迟交或没有按时封箱。`,
-      `${capitalized} not counted because they arrived late or their box was sealed late: ${count}.`,
-    ),
-    envelope_superseded: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为已经补发了新票。`,
-      `${capitalized} not counted because a replacement had been issued: ${count}.`,
-    ),
-    envelope_duplicate: bilingual(
-      `有 ${count} ${measure}${noun}没有计入，因为同一户已经有一张票计入。`,
-      `${capitalized} not counted because another ballot of the same voter counts: ${count}.`,
-    ),
+    envelope_unsigned: notCounted('没有签名', 'they were not signed'),
+    envelope_not_the_voter: notCounted('不是业主本人或代理人交的', 'they came from neither the voter nor a proxy'),
+    envelope_torn: notCounted(`已经${damage.zh}`, `they were ${damage.en}`),
+    envelope_spoiled: notCounted('业主写错了', 'the voter had spoiled the ballot'),
+    envelope_faulty: notCounted('有别的问题', 'of another defect'),
+    envelope_late: notCounted('迟交或没有按时封箱', 'they arrived late or their box was sealed late'),
+    envelope_superseded: notCounted('已经补发了新票', 'a replacement had been issued'),
+    envelope_duplicate: notCounted('同一户已经有一张票计入', 'another ballot of the same voter counts'),
     unlisted: bilingual(
       `另有 ${count} 项情况没有列出，详见开箱记录。`,
       `Further incidents that are not listed here: ${count}. See the record of the opening.`,

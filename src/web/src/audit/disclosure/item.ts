@@ -1,8 +1,8 @@
 /** Measures how close the result of one agenda item is. */
 import { compare, type Ranking } from '../outcome/committee.ts';
 import { participation } from '../outcome/law.ts';
-import { add, findMajority, findQuorum, Uncertainty, type Disputed } from '../outcome/uncertainty.ts';
-import { ZERO, type Weight } from '../outcome/weight.ts';
+import { findMajority, findQuorum, Uncertainty, type Disputed } from '../outcome/uncertainty.ts';
+import { add, ZERO, type Weight } from '../outcome/weight.ts';
 import type { ChoiceResult, CommitteeResult, ItemResult, MatterResult } from '../record/decide.ts';
 
 /** The figures that decided an item, next to the thresholds that they had to reach. */

@@ -1,6 +1,5 @@
 /** The trustees do not sign statements after the count, so this accepts only the changes that honest events can cause. */
-import { add } from '../outcome/uncertainty.ts';
-import { equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
+import { add, equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { covers, type Addendum } from './addendum.ts';
 import { includeFacts, isBlocking, listDoubts, NO_FACTS, type Facts } from './facts.ts';
 import { weighOmitted } from './sums.ts';

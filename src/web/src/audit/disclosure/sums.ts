@@ -1,6 +1,6 @@
 /** Adds up the ballots that the facts put in doubt. */
-import { add, atMost, type Disputed } from '../outcome/uncertainty.ts';
-import { equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
+import { atMost, type Disputed } from '../outcome/uncertainty.ts';
+import { add, equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { countIncidents, isBlocking, listDoubts, type Doubt, type Facts } from './facts.ts';
 
 export interface Sums {

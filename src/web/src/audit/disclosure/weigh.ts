@@ -1,8 +1,7 @@
 /** Says whether uncounted ballots, disputed ballots or shortened periods could change a result. */
 import type { Edition } from '../head-counts.ts';
 import type { Ranking } from '../outcome/committee.ts';
-import { add } from '../outcome/uncertainty.ts';
-import { equals, lessOf, ZERO } from '../outcome/weight.ts';
+import { add, equals, lessOf, ZERO } from '../outcome/weight.ts';
 import type { Participation } from '../record/annex.ts';
 import type { ItemResult } from '../record/decide.ts';
 import { listAnnulled, type Ruling } from '../record/rulings.ts';

@@ -1,7 +1,7 @@
 /** Recounts a consultation's responses and derives the verdict. See "The count" in docs/spec/evidence.md. */
 import { majorityOf, type Subject } from '../outcome/law.ts';
 import { readMatter, type MatterVerdict } from '../outcome/matter.ts';
-import { equals, ZERO, type Weight } from '../outcome/weight.ts';
+import { add, equals, ZERO, type Weight } from '../outcome/weight.ts';
 import type { Electorate, Flat, Line, Opening, Totals, Voter } from './list.ts';
 import {
   countMarks,
@@ -108,11 +108,6 @@ function findEffectiveResponse(
 
   return standing && { line: standing, admitted, hasSkipped: admitted.length < lines.length };
 }
-
-const add = (one: Weight, other: Weight): Weight => ({
-  people: one.people + other.people,
-  area: one.area + other.area,
-});
 
 /**
  * Counts responses, which must be sorted by number. Check the opening against the signed totals first, because that

@@ -4,7 +4,7 @@
 import { textOf, utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import type { Reader } from '../../crypto/json.ts';
-import { digestText, oneOf, readCanonical, wholeNumber, type DigestText } from '../json.ts';
+import { digestText, oneOf, readCanonical, readTexts, wholeNumber, type DigestText } from '../json.ts';
 import { SUBJECTS } from '../outcome/law.ts';
 import { readWeight } from '../outcome/weight.ts';
 import { splitLines } from './board.ts';
@@ -14,7 +14,6 @@ const MAX_LEAVES = 1_000_000;
 export const orNull = <T>(reader: Reader, read: (reader: Reader) => T): T | undefined =>
   reader.isNull() ? undefined : read(reader);
 const readText = (reader: Reader): string => reader.text();
-const readTexts = (reader: Reader): string[] => reader.list(readText);
 
 export type Flat = ReturnType<typeof readFlat>;
 function readFlat(reader: Reader) {

@@ -8,8 +8,8 @@ import { readChoice, type ChoiceReading, type ChoiceVotes } from './choice.ts';
 import { decideCommittee, readCommittee, type Committee, type CommitteeReading } from './committee.ts';
 import { approval, type Majority } from './law.ts';
 import { decideMatter, readMatter, type MatterReading, type MatterVotes } from './matter.ts';
-import { OutcomeFault, tookPart, tooLarge, type BlankRule, type Turnout } from './turnout.ts';
-import { isWithin, plus, sumOf, type Weight } from './weight.ts';
+import { addChecked, OutcomeFault, tookPart, tooLarge, type BlankRule, type Turnout } from './turnout.ts';
+import { isWithin, sumOf, type Weight } from './weight.ts';
 
 interface Followed<T> {
   /** The votes with the silent added: 同意 of a matter or of each candidate, or every answer of a choice. */
@@ -43,7 +43,7 @@ export function followedChoice(majority: Majority, votes: ChoiceVotes, blank: Bl
 /** The answers with the silent added to the one that has more than half of both counts, if one has. */
 function follow(answers: readonly Weight[], before: Weight, silent: Weight): Weight[] | undefined {
   const leader = answers.findIndex((votes) => approval('ordinary', votes, before).carried);
-  return leader < 0 ? undefined : answers.map((votes, answer) => (answer === leader ? add(votes, silent) : votes));
+  return leader < 0 ? undefined : answers.map((votes, answer) => (answer === leader ? addChecked(votes, silent) : votes));
 }
 
 /**
@@ -59,14 +59,8 @@ export function followedCommittee(
 ): Followed<CommitteeReading> {
   const { tookPart: before, approvals } = decideCommittee(committee, turnout, favour).byRule;
   const after = added(turnout, before, silent);
-  const own = favour.map((votes, candidate) => (approvals[candidate]?.carried ? add(votes, silent) : votes));
+  const own = favour.map((votes, candidate) => (approvals[candidate]?.carried ? addChecked(votes, silent) : votes));
   return { favour: own, reading: readCommittee(committee, own, after, turnout.total, struck) };
-}
-
-function add(votes: Weight, silent: Weight): Weight {
-  const sum = plus(votes, silent);
-  if (!sum) throw tooLarge();
-  return sum;
 }
 
 /** Those who took part and the silent. A ballot that is in, even void, is no silence. */
@@ -74,5 +68,5 @@ function added({ total, valid, blank, invalid }: Turnout, before: Weight, silent
   const returned = sumOf([valid, blank, invalid, silent]);
   if (!returned) throw tooLarge();
   if (!isWithin(returned, total)) throw new OutcomeFault('参加的比名册上的还多', "the turnout exceeds the roll's totals");
-  return add(before, silent);
+  return addChecked(before, silent);
 }

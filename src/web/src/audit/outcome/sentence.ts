@@ -197,30 +197,16 @@ export function struckSentence(
 export function committeeSentence(seats: number, { verdict, elected, ties }: CommitteeReading): Said {
   const open = ties.reduce((sum, tie) => sum + tie.seats, 0);
   const count = elected.length;
-  switch (verdict) {
-    case 'too_few_took_part':
-      return said(
-        '业主委员会选举未达参与比例，未形成有效决定。',
-        'Election of the committee: too few took part, no effective decision.',
-      );
-    case 'too_few_elected':
-      return said(
-        `应选 ${seats} 人，当选 ${count} 人，不足最低人数，业主委员会未能产生。`,
-        `${count} elected for ${seats} seats, fewer than the least number: no committee comes about.`,
-      );
-    case 'tied':
-      return said(
-        `应选 ${seats} 人，当选 ${count} 人，另有 ${open} 席得票相同，待定。`,
-        `${count} elected for ${seats} seats; a tie leaves ${open} open.`,
-      );
-    case 'seats_empty':
-      return said(
-        `应选 ${seats} 人，当选 ${count} 人，有缺额。`,
-        `${count} elected for ${seats} seats; the others stay empty.`,
-      );
-    case 'complete':
-      return said(`应选 ${seats} 人，当选 ${count} 人。`, `${count} elected for ${seats} seats.`);
+  if (verdict === 'too_few_took_part') {
+    return said('业主委员会选举未达参与比例，未形成有效决定。', 'Election of the committee: too few took part, no effective decision.');
   }
+  const { zh, en } = {
+    too_few_elected: said('，不足最低人数，业主委员会未能产生', ', fewer than the least number: no committee comes about'),
+    tied: said(`，另有 ${open} 席得票相同，待定`, `; a tie leaves ${open} open`),
+    seats_empty: said('，有缺额', '; the others stay empty'),
+    complete: said('', ''),
+  }[verdict];
+  return said(`应选 ${seats} 人，当选 ${count} 人${zh}。`, `${count} elected for ${seats} seats${en}.`);
 }
 
 /** How the second tally with the silent is introduced, likewise. */

@@ -52,16 +52,17 @@ export function withPaper(electronic: Turnout, paper: Turnout): Turnout {
   if (!equals(electronic.total, paper.total)) {
     throw new OutcomeFault('网上和纸质的合计不是同一项的', 'the online and paper totals belong to different agenda items');
   }
-  const add = (a: Weight, b: Weight): Weight => {
-    const sum = plus(a, b);
-    if (!sum) throw tooLarge();
-    return sum;
-  };
   return {
     total: electronic.total,
-    valid: add(electronic.valid, paper.valid),
-    blank: add(electronic.blank, paper.blank),
-    invalid: add(electronic.invalid, paper.invalid),
+    valid: addChecked(electronic.valid, paper.valid),
+    blank: addChecked(electronic.blank, paper.blank),
+    invalid: addChecked(electronic.invalid, paper.invalid),
   };
 }
 
+/** Adds two weights, and throws if the sum exceeds 2^53 − 1. */
+export function addChecked(a: Weight, b: Weight): Weight {
+  const sum = plus(a, b);
+  if (!sum) throw tooLarge();
+  return sum;
+}

@@ -4,7 +4,7 @@
  */
 import { compare, type Ranking } from './committee.ts';
 import { approval, participation, type Majority } from './law.ts';
-import { equals, lessOf, ZERO, type Weight } from './weight.ts';
+import { add, equals, lessOf, ZERO, type Weight } from './weight.ts';
 
 /** Counted ballots that may have to be removed, and uncounted ones that may have to be added. */
 export interface Disputed {
@@ -16,9 +16,6 @@ const mapBoth = ({ people, area }: Weight, change: (count: bigint) => bigint): W
   people: change(people),
   area: change(area),
 });
-
-/** Adds weights without the limit that JSON puts on totals. */
-export const add = (a: Weight, b: Weight): Weight => ({ people: a.people + b.people, area: a.area + b.area });
 
 export const atMost = (weight: Weight, limit: Weight): Weight => lessOf(weight, lessOf(weight, limit));
 

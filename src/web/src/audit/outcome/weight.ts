@@ -17,9 +17,12 @@ export const MAX_WEIGHT = BigInt(Number.MAX_SAFE_INTEGER);
 
 export const ZERO: Weight = { people: 0n, area: 0n };
 
+/** Adds without a limit. Use {@link plus} for votes. */
+export const add = (a: Weight, b: Weight): Weight => ({ people: a.people + b.people, area: a.area + b.area });
+
 /** The sum; `undefined` above the greatest number. */
 export function plus(a: Weight, b: Weight): Weight | undefined {
-  const sum = { people: a.people + b.people, area: a.area + b.area };
+  const sum = add(a, b);
   return sum.people <= MAX_WEIGHT && sum.area <= MAX_WEIGHT ? sum : undefined;
 }
 

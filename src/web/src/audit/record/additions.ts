@@ -2,7 +2,7 @@
 import { UUID } from '../../crypto/election.ts';
 import { Fault } from '../../crypto/fault.ts';
 import type { Reader } from '../../crypto/json.ts';
-import { digestText, wholeNumber } from '../json.ts';
+import { digestText, readTexts, wholeNumber } from '../json.ts';
 import type { Subject } from '../outcome/law.ts';
 import { covers, NONE_ABSTAIN, type Annex, type ChoiceItem, type Offer, type Part } from './agenda.ts';
 import { checkCount, checkDistinct, checkLine, checkText, ensure, NAME, TITLE } from './package-fault.ts';
@@ -30,8 +30,6 @@ function readOptional<T>(reader: Reader | undefined, read: (entry: Reader) => T)
   if (entries?.length === 0) throw new Fault('json', 'an empty list must be left out');
   return entries ?? [];
 }
-
-export const readTexts = (reader: Reader): string[] => reader.list((entry) => entry.text());
 
 export const readAnnexes = (reader: Reader | undefined): Annex[] =>
   readOptional(reader, (entry) => {

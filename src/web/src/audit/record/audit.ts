@@ -11,7 +11,7 @@
  * crates/election/src/record/audit, so that the two programs can be read side by side.
  */
 import { auditAlone, auditPair, type Audited, type Beginning, type OnProgress } from '../archive/audit.ts';
-import type { Stage } from '../archive/report.ts';
+import { STAGES, type Stage } from '../archive/report.ts';
 import type { Checker } from '../checker.ts';
 import { NO_FACTS } from '../disclosure/facts.ts';
 import { hasSignedBallots } from '../disclosure/returned.ts';
@@ -89,7 +89,7 @@ export async function auditRecord(source: Source, checker: Checker, progress: On
 /** Both archives. In a public record, the people's archive stands for both. */
 export type Sides = readonly [people: Audited, area: Audited];
 
-const rank = (stage: Stage): number => ['nothing', 'open', 'closed', 'tallied', 'decrypting', 'result'].indexOf(stage);
+const rank = (stage: Stage): number => STAGES.indexOf(stage);
 /** How far the further of both archives had come. */
 const furthest = ([people, area]: Sides): number => Math.max(rank(people.report.stage), rank(area.report.stage));
 
@@ -167,11 +167,7 @@ export class Work {
 
   /** Parses a file with a function that throws; what is wrong with the file is a fault of `check`. */
   parse<T>(check: RecordCheck, name: string, parse: (bytes: Uint8Array) => T): T | undefined {
-    const bytes = this.files.get(name);
-    if (!bytes) return undefined;
-    const { value, fault } = attempt(() => parse(bytes));
-    if (fault) this.fail(check, name, fault);
-    return value;
+    return this.take<T>(check, name, (bytes) => attempt(() => parse(bytes)));
   }
 
   /** As {@link parse}, with a function that returns the fault. */

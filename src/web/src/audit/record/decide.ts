@@ -10,7 +10,7 @@ import { decideCommittee, type Committee, type CommitteeReading } from '../outco
 import { majorityOf, type Majority, type Subject } from '../outcome/law.ts';
 import { decideMatter, optionsDiffer, type MatterReading } from '../outcome/matter.ts';
 import { choiceSentences, committeeSentence, extentSentence, READING_LABELS, SENTENCES, struckSentence, type Sentences } from '../outcome/sentence.ts';
-import { OutcomeFault, otherRule, tooLarge, withPaper, type BlankRule, type Readings, type Turnout } from '../outcome/turnout.ts';
+import { addChecked, otherRule, OutcomeFault, withPaper, type BlankRule, type Readings, type Turnout } from '../outcome/turnout.ts';
 import { equals, minus, plus, sumOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { nth, said, type Said } from '../said.ts';
 import { labelExtent, type ChoiceItem } from './agenda.ts';
@@ -92,9 +92,7 @@ export class DecideFault extends Error {
   }
 }
 
-/** The questions or totals are not those of the item; the item is known to the caller. */
-class Misshapen extends Error {}
-class Uneven extends Error {}
+const misshapen = (): OutcomeFault => new OutcomeFault('题目或合计不是这一项的', 'the questions or totals do not match the agenda item');
 
 /** Decides all items, and says it in these words. */
 export function decide(
@@ -115,18 +113,8 @@ export function decide(
       if (item.type === 'choice') return choice(item, answers, rules.blank, follows === undefined ? rules.ranking : undefined);
       return committee(item, answers, rules, strikes.filter((own) => own.item === at), words);
     } catch (error) {
-      const [zh, en] = [`第 ${nth(at)} 项：`, `items[${at}]: `];
-      if (error instanceof OutcomeFault) throw new DecideFault(zh + error.said.zh, en + error.said.en);
-      if (error instanceof Misshapen) {
-        throw new DecideFault(`${zh}题目或合计不是这一项的`, `${en}the questions or totals do not match the agenda item`);
-      }
-      if (error instanceof Uneven) {
-        throw new DecideFault(
-          `${zh}各候选人的有效、空白、无效纸质选票数目不一致`,
-          `${en}the counts of valid, blank and invalid paper ballots differ between candidates`,
-        );
-      }
-      throw error;
+      if (!(error instanceof OutcomeFault)) throw error;
+      throw new DecideFault(`第 ${nth(at)} 项：${error.said.zh}`, `items[${at}]: ${error.said.en}`);
     }
   });
   if ([totals.questions, totals.people, totals.area, totals.paper].some((all) => all.length !== next)) {
@@ -159,14 +147,14 @@ const sameTexts = (a: readonly string[], b: readonly string[]): boolean =>
 function answersOf(item: Item, totals: Totals, index: number): Answers {
   const question = totals.questions[index];
   const [people, area, paper] = [totals.people[index], totals.area[index], totals.paper[index]];
-  if (!question || !isAsked(item, question) || !people || !area || !paper) throw new Misshapen();
+  if (!question || !isAsked(item, question) || !people || !area || !paper) throw misshapen();
   const count = ciphertextsOf(question);
-  if (people.length !== count || area.length !== count || paper.options.length !== question.answers.length) throw new Misshapen();
+  if (people.length !== count || area.length !== count || paper.options.length !== question.answers.length) throw misshapen();
   const all = people.map((own, at): Weight => ({ people: own, area: area[at] as bigint }));
   const ballots = plus(totals.participation.electronic, totals.participation.assisted);
   const blank = allowsBlank(question) ? (all.shift() as Weight) : ZERO;
   const valid = ballots && minus(ballots, blank);
-  if (!valid) throw new Misshapen();
+  if (!valid) throw misshapen();
   const total = totals.participation.entitled;
   return {
     electronic: { total, valid, blank, invalid: ZERO },
@@ -182,9 +170,7 @@ const turnoutOf = ({ electronic, paper }: Answers): ByChannel<Turnout> => ({
 });
 
 function optionOf(name: string, { electronic, paper }: Answers['options'][number]): OptionTotals {
-  const both = plus(electronic, paper);
-  if (!both) throw tooLarge();
-  return { name, electronic, paper, both };
+  return { name, electronic, paper, both: addChecked(electronic, paper) };
 }
 
 /** The answers of a question that takes exactly one: each channel's valid ballots must add up to them. */
@@ -195,7 +181,7 @@ function addUp({ options, electronic, paper }: Answers): Answers['options'] {
 }
 
 function matter({ title, subject }: Item & { type: 'matter' }, [answers]: readonly Answers[], blank: BlankRule, words: Sentences): MatterResult {
-  if (!answers) throw new Misshapen();
+  if (!answers) throw misshapen();
   const own = addUp(answers);
   const options = ['favour', 'against', 'abstain'].map((name, index) => optionOf(name, own[index] as (typeof own)[number]));
   const turnout = turnoutOf(answers);
@@ -210,7 +196,7 @@ function matter({ title, subject }: Item & { type: 'matter' }, [answers]: readon
 }
 
 function choice(item: ChoiceItem, [answers]: readonly Answers[], blank: BlankRule, ranking: Committee['ranking'] | undefined): ChoiceResult {
-  if (!answers) throw new Misshapen();
+  if (!answers) throw misshapen();
   const { title, subject } = item;
   const names = listAnswers(item);
   const options = addUp(answers).map((own, index) => optionOf(names[index] as string, own));
@@ -231,17 +217,20 @@ function committee(
   words: Sentences,
 ): CommitteeResult {
   const [first] = answers;
-  if (!first) throw new Misshapen();
+  if (!first) throw misshapen();
   const turnout = turnoutOf(first);
   const each = item.vote === 'each';
   const same = (a: Turnout, b: Turnout): boolean =>
     (['total', 'valid', 'blank', 'invalid'] as const).every((field) => equals(a[field], b[field]));
   if (each && !answers.every((other) => same(other.paper, first.paper) && same(other.electronic, first.electronic))) {
-    throw new Uneven();
+    throw new OutcomeFault(
+      '各候选人的有效、空白、无效纸质选票数目不一致',
+      'the counts of valid, blank and invalid paper ballots differ between candidates',
+    );
   }
   const votes = each ? answers.map((own) => addUp(own)[0] as Answers['options'][number]) : first.options;
   const names = labelsOf(item);
-  if (votes.length !== names.length) throw new Misshapen();
+  if (votes.length !== names.length) throw misshapen();
   const options = votes.map((own, index) => optionOf(names[index] as string, own));
   const seats = committeeOf(item, rules);
   const positions = struck.map(({ candidate }) => candidate);

@@ -4,7 +4,7 @@
  */
 import type { Reader } from '../../crypto/json.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { digestText, wholeNumber, type DigestText } from '../json.ts';
+import { digestText, readTexts, wholeNumber, type DigestText } from '../json.ts';
 import { nth } from '../said.ts';
 import { MAX_NAME, minute } from './annex.ts';
 import type { Setup, Work } from './audit.ts';
@@ -15,8 +15,6 @@ import { isPlainName } from './text.ts';
 
 /** The number of envelopes in each special category. */
 export type EnvelopeCounts = Readonly<Record<'proxy' | 'guardian' | 'help' | 'afterwards' | 'box', number>>;
-
-const readNames = (reader: Reader): readonly string[] => reader.list((name) => name.text());
 
 function readAgent(reader: Reader) {
   const { agent, items, scans } = reader.fields(['agent', 'items', 'scans']);
@@ -33,8 +31,8 @@ function readNote(reader: Reader) {
     box: fields.box?.text(),
     proxy: fields.proxy && readAgent(fields.proxy),
     guardian: fields.guardian && readAgent(fields.guardian),
-    help: help && { scans: help.scans.list(digestText), witnesses: readNames(help.witnesses) },
-    afterwards: afterwards && { received: wholeNumber(afterwards.received), tellers: readNames(afterwards.tellers) },
+    help: help && { scans: help.scans.list(digestText), witnesses: readTexts(help.witnesses) },
+    afterwards: afterwards && { received: wholeNumber(afterwards.received), tellers: readTexts(afterwards.tellers) },
   };
 }
 

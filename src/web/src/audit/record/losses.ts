@@ -8,6 +8,7 @@ import { reread, writeSorted, type Json, Reader } from '../../crypto/json.ts';
 import type { Checkpoint } from '../../crypto/log/checkpoint.ts';
 import { readLeaf } from '../../crypto/log/leaf.ts';
 import { attempt } from '../faults.ts';
+import { wholeNumber } from '../json.ts';
 
 export interface Loss {
   /** The zero-based index of the `notice` leaf. */
@@ -18,8 +19,6 @@ export interface Loss {
   readonly root: string;
 }
 
-const count = (reader: Reader): number => reader.count(Number.MAX_SAFE_INTEGER);
-
 /** Parses `losses.json`, which must be canonical. */
 export const readLosses = (bytes: Uint8Array): readonly Loss[] =>
   reread(bytes, parseLosses, (losses) => writeSorted(losses as unknown as Json));
@@ -27,7 +26,12 @@ export const readLosses = (bytes: Uint8Array): readonly Loss[] =>
 const parseLosses = (value: Json): readonly Loss[] =>
   new Reader(value).list((loss) => {
     const fields = loss.fields(['index', 'kept', 'root', 'size']);
-    return { index: count(fields.index), kept: count(fields.kept), root: fields.root.text(), size: count(fields.size) };
+    return {
+      index: wholeNumber(fields.index),
+      kept: wholeNumber(fields.kept),
+      root: fields.root.text(),
+      size: wholeNumber(fields.size),
+    };
   });
 
 /** Whether the given leaf declares this loss. */

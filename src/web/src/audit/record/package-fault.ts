@@ -1,5 +1,6 @@
 /** Validation shared by all parts of a package. Each check throws on the first error and reports its path. */
-import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { bilingual } from '../../i18n/text.ts';
+import { Finding } from '../faults.ts';
 import { nth } from '../said.ts';
 import { lineFault, textFault } from './text.ts';
 
@@ -8,12 +9,9 @@ export const TITLE = 200;
 export const NAME = 60;
 
 /** An invalid value and its path in the package. */
-export class PackageFault extends Error {
-  readonly said: Bilingual;
-
+export class PackageFault extends Finding {
   constructor(path: string, zh: string, en: string) {
-    super(en);
-    this.said = bilingual(`${path}：${zh}`, `${path}: ${en}`);
+    super(bilingual(`${path}：${zh}`, `${path}: ${en}`));
   }
 }
 

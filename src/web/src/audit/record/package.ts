@@ -9,10 +9,10 @@ import { writeInOrder, type Reader } from '../../crypto/json.ts';
 import type { Committee } from '../outcome/committee.ts';
 import { countWinnersNeeded } from '../outcome/formation.ts';
 import { SUBJECTS, type Subject } from '../outcome/law.ts';
-import { saidOf } from '../faults.ts';
-import { digestText, oneOf, readCanonical, U16, U32, type DigestText } from '../json.ts';
+import { attempt } from '../faults.ts';
+import { digestText, oneOf, readCanonical, readTexts, U16, U32, type DigestText } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';
-import { checkChoice, checkCost, checkPoll, checkVersion, readAnnexes, readCost, readExtent, readOffer, readTexts, type Cost } from './additions.ts';
+import { checkChoice, checkCost, checkPoll, checkVersion, readAnnexes, readCost, readExtent, readOffer, type Cost } from './additions.ts';
 import { NONE_ABSTAIN, type Annex, type ChoiceItem, type Part } from './agenda.ts';
 import type { Opening } from './opening.ts';
 import { checkCount, checkDistinct, checkLine, checkNew, checkText, ensure, NAME, PackageFault, TITLE } from './package-fault.ts';
@@ -78,14 +78,12 @@ const [STATEMENT, TEXT] = [5_000, 200_000];
 
 /** Reads the exact bytes of a `package.json`: canonical, and sound in itself; or tells the first fault. */
 export function readPackage(bytes: Uint8Array): { readonly value: Package } | { readonly fault: Said } {
-  try {
+  return attempt(() => {
     if (bytes.length > MAX_BYTES) throw new PackageFault('.', `超过 ${MAX_BYTES} 字节`, `more than ${MAX_BYTES} bytes`);
     const content = readCanonical(bytes, whole);
     checkAlone(content);
-    return { value: { ...content, digest: hex(digest(bytes)) } };
-  } catch (error) {
-    return { fault: error instanceof PackageFault ? error.said : saidOf(error) };
-  }
+    return { ...content, digest: hex(digest(bytes)) };
+  });
 }
 
 /** A committee's item with all that is announced of it. */
@@ -239,9 +237,8 @@ export function committeeOf({ scope, seats, alternates }: CommitteeItem, rules: 
 
 /** Everything in which the package does not fit rule set, opening and election of its record. */
 export function packageFaults(own: Package, opening: Opening, rules: Rules, rulesDigest: DigestText, election: Parameters): Said[] {
-  const faults: Said[] = [];
   const byRules = ruleFault(own, rules, rulesDigest);
-  if (byRules) faults.push(byRules);
+  const faults = byRules ? [byRules] : [];
   for (const [path, same, other] of [
     ['.', own.digest === opening.package, 'opening'],
     ['rules', opening.rules === own.rules, 'opening'],

@@ -100,27 +100,16 @@ function tellers(reader: Reader): NonNullable<Sheet['tellers']> {
   return both.length === 2 ? both : list.refuse('two tellers');
 }
 
-/**
- * Everything in which a sheet does not fit the log, the roll and itself. `own` is the digest of `paper.json`, `areas` those of the
- * voters on paper in any order.
- */
-export function paperFaults(
-  sheet: Sheet,
-  own: DigestText | undefined,
-  election: Parameters,
-  phi: string,
-  history: History,
-  areas: readonly bigint[],
-): Said[] {
-  const faults: Said[] = [];
-  if (!history.sheet) faults.push(said('公开记录里没有计票单', 'the log has no paper tally sheet'));
-  else if (history.sheet.sha256 !== own) {
-    faults.push(said('不是公开记录里登记的那份计票单', 'the tally sheet does not match the digest in the log'));
-  }
-  return [...faults, ...contentFaults(sheet, own, election, phi, history, areas)];
+/** Checks that the log names the sheet. `own` is the digest of `paper.json`. */
+export function listLogFaults(own: DigestText | undefined, { sheet }: History): Said[] {
+  if (!sheet) return [said('公开记录里没有计票单', 'the log has no paper tally sheet')];
+  return sheet.sha256 === own ? [] : [said('不是公开记录里登记的那份计票单', 'the tally sheet does not match the digest in the log')];
 }
 
-/** Like {@link paperFaults}, but does not expect the sheet in the log, which ends before any recount. */
+/**
+ * Everything else in which a sheet does not fit the log, the roll and itself. `areas` are those of the voters on
+ * paper, in any order. Does not expect the sheet in the log, which ends before any recount.
+ */
 export function contentFaults(
   sheet: Sheet,
   own: DigestText | undefined,

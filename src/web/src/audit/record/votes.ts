@@ -24,7 +24,7 @@ import { Replay, timestampOf, type History } from './log.ts';
 import { LoggedFacts } from './logged-facts.ts';
 import { readLosses, says } from './losses.ts';
 import { cosignerKeys, logKey } from './opening.ts';
-import { paperFaults, type Sheet } from './paper.ts';
+import { contentFaults, listLogFaults, type Sheet } from './paper.ts';
 import { isPossibleTurnout, isSameTurnout, readPublicTurnout, toPublicTurnout } from './public/turnout.ts';
 import { badLine, Lines, MAX_LEAF, MIN_LEAF } from './streams.ts';
 
@@ -160,9 +160,10 @@ export function checkPaper(work: Work, { opening }: Setup, history: History | un
   }
   const areas = voters.map((weight: Weight) => weight.area);
   const own = work.digests.get(PAPER);
-  const faults = paperFaults(sheet, own, election.parameters, election.phi, history, areas);
+  const faults = [...listLogFaults(own, history), ...contentFaults(sheet, own, election.parameters, election.phi, history, areas)];
   work.trays.examine('paper', areas.length);
-  for (const index of countedOnPaper(history, [people, area])) {
+  const voted = new Set([...people.facts.voted, ...area.facts.voted]);
+  for (const { index } of history.papers.filter(({ credential }) => voted.has(credential))) {
     faults.push(
       said(
         `公开记录第 ${index} 条：这位业主用了纸质选票，档案里却还有他的选票`,
@@ -209,10 +210,4 @@ export function checkAnnex(work: Work, setup: Setup, history: History | undefine
     }
   }
   return { lines, participation };
-}
-
-/** The leaves of voters on paper who have a ballot in one of the archives all the same. */
-function countedOnPaper({ papers }: History, [people, area]: Sides): number[] {
-  const voted = new Set([...people.facts.voted, ...area.facts.voted]);
-  return papers.filter(({ credential }) => voted.has(credential)).map(({ index }) => index);
 }

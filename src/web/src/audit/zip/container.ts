@@ -272,13 +272,9 @@ function readDirectory(bytes: Uint8Array, entries: number, faults: Said[]): Cent
   const found: Central[] = [];
   for (let from = 0; from < bytes.length; ) {
     const read = readCentral(bytes.subarray(from));
-    if (read && found.length >= MAX_ENTRIES) {
-      faults.push(TOO_MANY);
-      return found;
-    }
-    if (!read) {
-      if (found.length === 0) return undefined;
-      faults.push(END);
+    if (!read && found.length === 0) return undefined;
+    if (!read || found.length >= MAX_ENTRIES) {
+      faults.push(read ? TOO_MANY : END);
       return found;
     }
     found.push(read.entry);

@@ -15,7 +15,7 @@ import {
   participationSentence,
   placeOf,
 } from '../../outcome/sentence.ts';
-import type { BlankRule } from '../../outcome/turnout.ts';
+import type { BlankRule, Readings } from '../../outcome/turnout.ts';
 import { ZERO, type Weight } from '../../outcome/weight.ts';
 import { sentencesOf, type ChoiceResult, type CommitteeResult, type ItemResult, type MatterResult } from '../decide.ts';
 import type { PollFigures } from './claims.ts';
@@ -176,21 +176,14 @@ function describeElection(poll: PollFigures, item: CommitteeResult, reading: Com
 }
 
 export function describePublicItem(poll: PollFigures, item: ItemResult, blank: BlankRule): Bilingual[] {
+  const describe = <T extends Reading>(readings: Readings<T>, outcome: (reading: T) => Bilingual[]): Bilingual[] =>
+    sentencesOf(readings, blank, (reading) => [describeTurnout(poll, reading), ...outcome(reading)]);
   switch (item.type) {
     case 'matter':
-      return sentencesOf(item.readings, blank, (own) => [
-        describeTurnout(poll, own),
-        ...describeMatter(poll, item, own),
-      ]);
+      return describe(item.readings, (reading) => describeMatter(poll, item, reading));
     case 'choice':
-      return sentencesOf(item.readings, blank, (own) => [
-        describeTurnout(poll, own),
-        ...describeChoice(poll, item, own),
-      ]);
+      return describe(item.readings, (reading) => describeChoice(poll, item, reading));
     case 'committee':
-      return sentencesOf(item.readings, blank, (own) => [
-        describeTurnout(poll, own),
-        ...describeElection(poll, item, own),
-      ]);
+      return describe(item.readings, (reading) => describeElection(poll, item, reading));
   }
 }
