@@ -149,6 +149,12 @@ impl Incident {
         let [delay_zh, delay_en] =
             format_duration(u64::from(count).saturating_mul(MINUTE_MS.unsigned_abs()));
 
+        let not_counted = |zh: &str, en: &str| {
+            [
+                format!("有 {count} {measure}{noun}没有计入，因为{zh}。"),
+                format!("{capitalized} not counted because {en}: {count}."),
+            ]
+        };
         match self.kind {
             IncidentKind::StaffInvited => [
                 format!("{names_zh}的账号是会议公告发出后才邀请的，有的操作是在没有同事当面确认时做的，不能排除由邀请人操作。"),
@@ -202,38 +208,14 @@ impl Incident {
                 format!("有 {count} 户交回了不止一{measure}{noun}，由{names_zh}认定哪一{measure}是业主的。"),
                 format!("Voters with several {plural} for whom {names_en} decided which one counts: {count}."),
             ],
-            IncidentKind::EnvelopeUnsigned => [
-                format!("有 {count} {measure}{noun}没有计入，因为没有签名。"),
-                format!("{capitalized} not counted because they were not signed: {count}."),
-            ],
-            IncidentKind::EnvelopeNotTheVoter => [
-                format!("有 {count} {measure}{noun}没有计入，因为不是业主本人或代理人交的。"),
-                format!("{capitalized} not counted because they came from neither the voter nor a proxy: {count}."),
-            ],
-            IncidentKind::EnvelopeTorn => [
-                format!("有 {count} {measure}{noun}没有计入，因为已经{damage_zh}。"),
-                format!("{capitalized} not counted because they were {damage_en}: {count}."),
-            ],
-            IncidentKind::EnvelopeSpoiled => [
-                format!("有 {count} {measure}{noun}没有计入，因为业主写错了。"),
-                format!("{capitalized} not counted because the voter had spoiled the ballot: {count}."),
-            ],
-            IncidentKind::EnvelopeFaulty => [
-                format!("有 {count} {measure}{noun}没有计入，因为有别的问题。"),
-                format!("{capitalized} not counted because of another defect: {count}."),
-            ],
-            IncidentKind::EnvelopeLate => [
-                format!("有 {count} {measure}{noun}没有计入，因为迟交或没有按时封箱。"),
-                format!("{capitalized} not counted because they arrived late or their box was sealed late: {count}."),
-            ],
-            IncidentKind::EnvelopeSuperseded => [
-                format!("有 {count} {measure}{noun}没有计入，因为已经补发了新票。"),
-                format!("{capitalized} not counted because a replacement had been issued: {count}."),
-            ],
-            IncidentKind::EnvelopeDuplicate => [
-                format!("有 {count} {measure}{noun}没有计入，因为同一户已经有一张票计入。"),
-                format!("{capitalized} not counted because another ballot of the same voter counts: {count}."),
-            ],
+            IncidentKind::EnvelopeUnsigned => not_counted("没有签名", "they were not signed"),
+            IncidentKind::EnvelopeNotTheVoter => not_counted("不是业主本人或代理人交的", "they came from neither the voter nor a proxy"),
+            IncidentKind::EnvelopeTorn => not_counted(&format!("已经{damage_zh}"), &format!("they were {damage_en}")),
+            IncidentKind::EnvelopeSpoiled => not_counted("业主写错了", "the voter had spoiled the ballot"),
+            IncidentKind::EnvelopeFaulty => not_counted("有别的问题", "of another defect"),
+            IncidentKind::EnvelopeLate => not_counted("迟交或没有按时封箱", "they arrived late or their box was sealed late"),
+            IncidentKind::EnvelopeSuperseded => not_counted("已经补发了新票", "a replacement had been issued"),
+            IncidentKind::EnvelopeDuplicate => not_counted("同一户已经有一张票计入", "another ballot of the same voter counts"),
             IncidentKind::Unlisted => [
                 format!("另有 {count} 项情况没有列出，详见开箱记录。"),
                 format!("Further incidents that are not listed here: {count}. See the record of the opening."),

@@ -3,8 +3,7 @@
 
 use super::choice::ChoiceReading;
 use super::committee::{CommitteeReading, CommitteeVerdict, Seating};
-use super::majority::{Approval, participates, participation};
-use super::majority::{Both, Majority, Standing};
+use super::majority::{Approval, Both, Majority, Standing, participates, participation};
 use super::matter::{MatterReading, MatterVerdict};
 use crate::language::Language::{self, Chinese, English};
 use crate::language::Text;

@@ -13,8 +13,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::calendar::{Calendar, Holiday};
-use super::profile::{BuiltIn, RuleSet, RulesFault};
-use super::profile::{deserialize, read_text, syntax_fault};
+use super::profile::{BuiltIn, RuleSet, RulesFault, deserialize, read_text, syntax_fault};
 use super::values::{Basis, Ruled};
 use super::{Adjustment, adjusted};
 
