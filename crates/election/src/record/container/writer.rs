@@ -65,25 +65,17 @@ impl<W: Write + Seek> Writer<W> {
 
         // The size and checksum are not known yet, so the header is rewritten after the data.
         self.out.write_all(&common.write_local()).map_err(PackError::from)?;
-        // The data is mostly random digits, so higher compression levels gain almost nothing.
-        let encoder = DeflateEncoder::new(&mut self.out, Compression::fast());
-        let mut entry =
-            EntryWriter { encoder, crc: Crc::new(), hasher: Hasher::default(), size: 0 };
-        let outcome = write(&mut entry)?;
-        let EntryWriter { mut encoder, crc, hasher, size } = entry;
-        encoder.try_finish().map_err(PackError::from)?;
-        let packed = encoder.total_out();
-        drop(encoder);
+        let (packed, outcome) = pack(&mut self.out, write)?;
 
-        common.crc = crc.sum();
-        common.packed = u32::try_from(packed).map_err(|_| PackError::TooLong)?;
-        common.size = u32::try_from(size).map_err(|_| PackError::TooLong)?;
-        let end = common.data_offset(u64::from(start)).saturating_add(packed);
+        common.crc = packed.crc;
+        common.packed = u32::try_from(packed.count).map_err(|_| PackError::TooLong)?;
+        common.size = u32::try_from(packed.size).map_err(|_| PackError::TooLong)?;
+        let end = common.data_offset(u64::from(start)).saturating_add(packed.count);
         self.rewrite_header(&common, start, end).map_err(PackError::from)?;
 
         self.position = end;
         self.entries.push((common, start));
-        Ok((hasher.finish(), outcome))
+        Ok((packed.digest, outcome))
     }
 
     fn rewrite_header(&mut self, common: &Common, start: u32, end: u64) -> io::Result<()> {
@@ -110,9 +102,51 @@ impl<W: Write + Seek> Writer<W> {
     }
 }
 
+/// The sizes and the checksum of a packed file.
+struct PackedFile {
+    digest: Digest,
+    crc: u32,
+    /// The compressed size.
+    count: u64,
+    /// The uncompressed size.
+    size: u64,
+}
+
+fn pack<W: Write, T, E: From<PackError>>(
+    out: &mut W,
+    write: impl FnOnce(&mut dyn Write) -> Result<T, E>,
+) -> Result<(PackedFile, T), E> {
+    // The data is mostly random digits, so higher compression levels gain almost nothing.
+    let encoder = DeflateEncoder::new(CountingWriter { out, count: 0 }, Compression::fast());
+    let mut writer = EntryWriter { encoder, crc: Crc::new(), hasher: Hasher::default(), size: 0 };
+    let outcome = write(&mut writer)?;
+
+    let EntryWriter { encoder, crc, hasher, size } = writer;
+    let CountingWriter { count, .. } = encoder.finish().map_err(PackError::from)?;
+    Ok((PackedFile { digest: hasher.finish(), crc: crc.sum(), count, size }, outcome))
+}
+
+/// Counts the bytes written.
+struct CountingWriter<W> {
+    out: W,
+    count: u64,
+}
+
+impl<W: Write> Write for CountingWriter<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let count = self.out.write(bytes)?;
+        self.count = self.count.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
+        Ok(count)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
+    }
+}
+
 /// Compresses and hashes a file as it is written.
 struct EntryWriter<W: Write> {
-    encoder: DeflateEncoder<W>,
+    encoder: DeflateEncoder<CountingWriter<W>>,
     crc: Crc,
     hasher: Hasher,
     size: u64,
