@@ -1,9 +1,8 @@
 //! Reading and writing files, with errors that name the file and what to do.
 
 use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::value_parser;
 use tempfile::NamedTempFile;
 use yepiao_assembly::encoding;
 pub(super) use yepiao_platform::files::folder_of;
@@ -11,24 +10,6 @@ use yepiao_platform::files::{persist_new, shared_temp_file_in};
 use yepiao_platform::{private, shell};
 
 use crate::cli::prelude::*;
-
-/// An option that names a file or a folder.
-pub(super) fn path_option(name: &'static str, value_name: &'static str, help: &'static str) -> Arg {
-    Arg::new(name).long(name).value_name(value_name).value_parser(value_parser!(PathBuf)).help(help)
-}
-
-/// The path passed for an argument, if any.
-pub(super) fn optional_path<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
-    matches.get_one::<PathBuf>(name).map(PathBuf::as_path)
-}
-
-/// The path passed for an argument that clap requires.
-pub(super) fn required_path<'m>(
-    matches: &'m ArgMatches,
-    name: &str,
-) -> Result<&'m Path, CommandError> {
-    optional_path(matches, name).ok_or_else(|| CommandError(format!("--{name}")))
-}
 
 /// Reads a whole file, or standard input if the path is `-`.
 pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError> {

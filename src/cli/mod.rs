@@ -8,6 +8,7 @@
 
 #[cfg(any(test, not(feature = "service")))]
 mod absent;
+mod args;
 mod ballot;
 #[cfg(feature = "service")]
 mod client;
@@ -46,10 +47,12 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use absent as service;
 use chacha20::ChaCha20Rng;
 use clap::error::ErrorKind;
-use clap::{Arg, ArgMatches, Command};
+use clap::{ArgMatches, Command};
 use rand_core::SeedableRng as _;
 use yepiao_election::language::Language;
 use yepiao_platform::desktop;
+
+use crate::cli::args::{choice_option, group};
 
 /// How a command ended.
 pub(crate) enum Exit {
@@ -152,21 +155,15 @@ fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
 }
 
 fn command(lang: Language) -> Command {
-    let language = Arg::new("lang")
-        .long("lang")
+    let language = choice_option("lang", &["zh", "en"])
         .global(true)
         // After each command's own options, and before --help.
         .display_order(900)
-        .value_name("zh|en")
-        .value_parser(["zh", "en"])
-        .hide_possible_values(true)
         .help(lang.pick("显示语言；默认随系统", "display language (default: system)"));
 
-    let root = Command::new("yepiao")
+    let root = group("yepiao")
         .version(version::label())
         .about(lang.pick("业票：可核验的业主表决", "Yepiao: verifiable voting for homeowners"))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
         .arg(language)
         .subcommand(verify::command(lang))
         .subcommand(ballot::command(lang))

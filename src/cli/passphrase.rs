@@ -6,7 +6,7 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 use super::vault;
-use crate::cli::files::{optional_path, path_option};
+use crate::cli::args::{optional_path, path_option};
 use crate::cli::prelude::*;
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.
@@ -29,14 +29,10 @@ const COMMON: [&str; 12] = [
 ];
 
 pub(super) fn argument(lang: Language) -> Arg {
-    path_option(
-        "passphrase-file",
-        "FILE",
-        lang.pick(
-            "口令所在的文件（权限 600）；不写则在终端输入",
-            "read the passphrase from a file (mode 600)",
-        ),
-    )
+    path_option("passphrase-file", "FILE").help(lang.pick(
+        "口令所在的文件（权限 600）；不写则在终端输入",
+        "read the passphrase from a file (mode 600)",
+    ))
 }
 
 fn file(matches: &ArgMatches) -> Option<&Path> {

@@ -17,6 +17,7 @@ use zeroize::Zeroizing;
 use super::files::{fault, folder_of};
 use super::random;
 use super::text::Chinese as _;
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 /// The size limit for a private file, enough for the credentials of 200,000 voters.
@@ -24,9 +25,7 @@ pub(super) const MAX_VAULT_BYTES: u64 = 64 << 20;
 
 /// `--work-factor`: for tests and very small machines.
 pub(super) fn work_argument(lang: Language) -> Arg {
-    Arg::new("work-factor")
-        .long("work-factor")
-        .value_name("N")
+    option("work-factor", "N")
         .hide(true)
         .value_parser(value_parser!(u8).range(1..=20))
         .help(lang.pick("口令的计算量 2^N，默认 18", "passphrase hashing cost, 2^N (default: 18)"))

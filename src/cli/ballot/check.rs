@@ -1,16 +1,15 @@
 //! `yepiao ballot check`: checks whether a ballot would be accepted.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::value_parser;
 use yepiao_election::ballot::check::check;
 use yepiao_election::ballot::hints::{HintedBallot, check_batch};
 use yepiao_election::ballot::tracker;
 use yepiao_election::credential::CredentialList;
 
 use super::{election, election_argument};
+use crate::cli::args::{optional_path, path_argument, path_option};
 use crate::cli::files;
-use crate::cli::files::{optional_path, path_option};
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 
@@ -21,19 +20,13 @@ pub(super) fn command(lang: Language) -> Command {
             "check a ballot's format, proofs, signature and credential",
         ))
         .arg(election_argument(lang))
-        .arg(path_option(
-            "hints",
-            "FILE",
-            lang.pick(
-                "同时检查这些提示是否可用",
-                "also check that the verification hints in this file are usable",
-            ),
-        ))
+        .arg(path_option("hints", "FILE").help(lang.pick(
+            "同时检查这些提示是否可用",
+            "also check that the verification hints in this file are usable",
+        )))
         .arg(
-            Arg::new("ballot")
-                .value_name("BALLOT")
+            path_argument("ballot", "BALLOT")
                 .required(true)
-                .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("选票文件；- 为标准输入", "the ballot file; - for standard input")),
         )
 }

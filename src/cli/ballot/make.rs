@@ -14,19 +14,17 @@ use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
 use super::{election, election_argument};
+use crate::cli::args::{optional_path, path_option};
 use crate::cli::files;
-use crate::cli::files::{optional_path, path_option};
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("make")
-        .about(
-            lang.pick(
-                "用投票资格码和选择制作一张加密并签名的选票",
-                "make an encrypted, signed ballot from a credential and choices",
-            ),
-        )
+        .about(lang.pick(
+            "用投票资格码和选择制作一张加密并签名的选票",
+            "make an encrypted, signed ballot from a credential and choices",
+        ))
         .long_about(lang.pick(
             "用投票资格码和选择制作一张加密并签名的选票。\n\
              选择是 JSON：每个问题一个数组，每个答案 0 或 1；可投空白票的问题，第一个数表示“空白”。例如 [[0,1,0],[1,0,0]]。\n\
@@ -39,28 +37,24 @@ pub(super) fn command(lang: Language) -> Command {
              input (-), never from the command line. The tracker goes to standard error.",
         ))
         .arg(election_argument(lang))
-        .arg(
-            path_option("credential", "FILE", lang.pick(
-                    "写有投票资格码的文件；- 为标准输入",
-                    "file with the private credential; - for standard input"
-                ))
-            .required(true),
-        )
-        .arg(
-            path_option("choices", "FILE", lang.pick(
-                    "写有选择的文件；- 为标准输入",
-                    "file with the choices; - for standard input"
-                ))
-                .required(true),
-        )
-        .arg(path_option("out", "FILE", lang.pick(
-                "选票写到此文件；默认写到标准输出",
-                "write the ballot here (default: standard output)"
-            )))
-        .arg(path_option("hints", "FILE", lang.pick(
-                "另把加速核验的提示写到此文件",
-                "also write hints to this file, to speed up verification"
-            )))
+        .arg(path_option("credential", "FILE").required(true).help(lang.pick(
+            "写有投票资格码的文件；- 为标准输入",
+            "file with the private credential; - for standard input",
+        )))
+        .arg(path_option("choices", "FILE").required(true).help(
+            lang.pick(
+                "写有选择的文件；- 为标准输入",
+                "file with the choices; - for standard input",
+            ),
+        ))
+        .arg(path_option("out", "FILE").help(lang.pick(
+            "选票写到此文件；默认写到标准输出",
+            "write the ballot here (default: standard output)",
+        )))
+        .arg(path_option("hints", "FILE").help(lang.pick(
+            "另把加速核验的提示写到此文件",
+            "also write hints to this file, to speed up verification",
+        )))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {

@@ -14,14 +14,12 @@ use yepiao_election::parameters::Election;
 use super::files;
 use super::text::Chinese as _;
 use super::verify::{FileError, Input};
-use crate::cli::files::{optional_path, path_option};
+use crate::cli::args::{group, optional_path, path_option};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
-    Command::new("ballot")
+    group("ballot")
         .about(lang.pick("制作或检查一张选票", "make or check a single ballot"))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
         .subcommand(make::command(lang))
         .subcommand(check::command(lang))
 }
@@ -36,12 +34,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
 /// `--election`: a `.bel` archive or an `election.json`.
 fn election_argument(lang: Language) -> Arg {
-    path_option(
-        "election",
-        "FILE",
-        lang.pick("选举文件 .bel 或 election.json", "a .bel archive or election.json"),
-    )
-    .required(true)
+    path_option("election", "FILE")
+        .required(true)
+        .help(lang.pick("选举文件 .bel 或 election.json", "a .bel archive or election.json"))
 }
 
 /// The size limit for `election.json`.

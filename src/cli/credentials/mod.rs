@@ -12,7 +12,7 @@ use super::terminal::wrap_prose;
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{passphrase, random};
-use crate::cli::files::{path_option, required_path};
+use crate::cli::args::{group, option, optional_text, path_option, required_path};
 use crate::cli::prelude::*;
 
 /// The size limit for `voters.json`, enough for 200,000 voters.
@@ -22,62 +22,39 @@ const POINTS: &str = "points.json";
 const PRIVATE: &str = "credentials.age";
 
 pub(super) fn command(lang: Language) -> Command {
-    let path_argument = |name: &'static str, value: &'static str, help| {
-        path_option(name, value, help).required(true)
-    };
     // These values must come from the posted notice, because a forged voter list could point the
     // slips at any site.
-    let notice_argument = |name: &'static str, value: &'static str, help| {
-        Arg::new(name).long(name).value_name(value).help(help)
-    };
-    let notice_arguments = || {
-        [
-            notice_argument(
-                "weborigin",
-                "URL",
-                lang.pick(
-                    "公告上印的网址；不写则在终端询问",
-                    "URL on the notice (prompts if omitted)",
-                ),
-            ),
-            notice_argument(
-                "uuid",
-                "ID",
-                lang.pick(
-                    "公开页网址中 /p/ 后的编号；不写则询问",
-                    "ID after /p/ in the URL (prompts if omitted)",
-                ),
-            ),
-        ]
-    };
+    let notice_arguments = [
+        option("weborigin", "URL").help(
+            lang.pick("公告上印的网址；不写则在终端询问", "URL on the notice (prompts if omitted)"),
+        ),
+        option("uuid", "ID").help(lang.pick(
+            "公开页网址中 /p/ 后的编号；不写则询问",
+            "ID after /p/ in the URL (prompts if omitted)",
+        )),
+    ];
 
-    Command::new("credentials")
+    group("credentials")
         .about(lang.pick(
             "制作投票资格码；在业主自己的电脑上用，不在服务器上用",
             "generate voters' credentials outside the service",
         ))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
         .subcommand(
             Command::new("generate")
                 .about(lang.pick(
                     "为名单上每一位制作资格码",
                     "generate a credential for each voter on the list",
                 ))
-                .arg(path_argument(
-                    "voters",
-                    "FILE",
-                    lang.pick(
-                        "系统给出的名单 voters.json",
-                        "voters.json, downloaded from the service",
-                    ),
-                ))
-                .arg(path_argument(
-                    "out",
-                    "DIR",
-                    lang.pick("新文件夹，放制作结果", "a new folder for the output"),
-                ))
-                .args(notice_arguments())
+                .arg(path_option("voters", "FILE").required(true).help(lang.pick(
+                    "系统给出的名单 voters.json",
+                    "voters.json, downloaded from the service",
+                )))
+                .arg(
+                    path_option("out", "DIR")
+                        .required(true)
+                        .help(lang.pick("新文件夹，放制作结果", "a new folder for the output")),
+                )
+                .args(&notice_arguments)
                 .arg(passphrase::argument(lang))
                 .arg(vault::work_argument(lang)),
         )
@@ -87,20 +64,16 @@ pub(super) fn command(lang: Language) -> Command {
                     "取出要印的通知单（CSV 表格，含秘密，印完请删除）",
                     "export slips for printing (secret CSV; delete it afterwards)",
                 ))
-                .arg(path_argument(
-                    "private",
-                    "FILE",
-                    lang.pick(
-                        "制作时留下的 credentials.age",
-                        "the credentials.age file you generated",
-                    ),
-                ))
-                .arg(path_argument(
-                    "out",
-                    "FILE",
-                    lang.pick("表格写到此文件", "write the CSV file here"),
-                ))
-                .args(notice_arguments())
+                .arg(path_option("private", "FILE").required(true).help(lang.pick(
+                    "制作时留下的 credentials.age",
+                    "the credentials.age file you generated",
+                )))
+                .arg(
+                    path_option("out", "FILE")
+                        .required(true)
+                        .help(lang.pick("表格写到此文件", "write the CSV file here")),
+                )
+                .args(&notice_arguments)
                 .arg(passphrase::argument(lang)),
         )
 }
@@ -172,12 +145,7 @@ fn confirm_against_notice(
                 }
             })
         };
-        match confirm_value(
-            matches.get_one::<String>(name).map(String::as_str),
-            prompt,
-            describe_mismatch,
-            lang,
-        )? {
+        match confirm_value(optional_text(matches, name), prompt, describe_mismatch, lang)? {
             Confirmation::Right => {}
             Confirmation::Wrong => return Ok(false),
             Confirmation::Nothing => {

@@ -17,35 +17,23 @@ mod host;
 mod script;
 pub(super) mod tour;
 
-use std::path::PathBuf;
-
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command};
 use host::address;
 use yepiao_election::language::Language;
 
 use super::{CommandError, Exit};
+use crate::cli::args::{choice_option, path_option};
 
 pub(super) fn command(lang: Language) -> Command {
-    let data = Arg::new("data")
-        .long("data")
-        .value_name("DIR")
-        .default_value("demo")
-        .value_parser(value_parser!(PathBuf))
-        .help(lang.pick(
-            "演示的文件夹：新的、空的，或上次的演示",
-            "a new or empty folder, or an existing demo folder",
-        ));
-    let until = Arg::new("until")
-        .long("until")
-        .value_name("open|counted")
-        .value_parser(["open", "counted"])
-        .hide_possible_values(true)
-        .default_value("open")
-        .help(lang.pick(
-            "open：投票开始后一直运行；counted：直到开票，写出 record.zip 就结束",
-            "open: keeps running with voting open; counted: counts the votes, writes record.zip \
-             and exits",
-        ));
+    let data = path_option("data", "DIR").default_value("demo").help(lang.pick(
+        "演示的文件夹：新的、空的，或上次的演示",
+        "a new or empty folder, or an existing demo folder",
+    ));
+    let until = choice_option("until", &["open", "counted"]).default_value("open").help(lang.pick(
+        "open：投票开始后一直运行；counted：直到开票，写出 record.zip 就结束",
+        "open: keeps running with voting open; counted: counts the votes, writes record.zip \
+         and exits",
+    ));
 
     Command::new("demo")
         .about(lang.pick(

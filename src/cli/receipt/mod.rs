@@ -17,9 +17,8 @@
 #[cfg(feature = "service")]
 mod online;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::value_parser;
 #[cfg(feature = "service")]
 pub(super) use online::proof;
 use serde_json::{Value, json};
@@ -40,7 +39,9 @@ use super::verify::{
     BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
     parse_saved_note, read_note,
 };
-use crate::cli::files::optional_path;
+use crate::cli::args::{
+    flag, option, optional_path, optional_text, path_argument, path_option, required_path,
+};
 use crate::cli::prelude::*;
 
 /// The size limit for an opening, election or proof file.
@@ -51,8 +52,6 @@ const OPENING: &str = "opening.json";
 const ELECTION: &str = "election.json";
 
 pub(super) fn command(lang: Language) -> Command {
-    let file =
-        |name: &'static str| Arg::new(name).value_name("FILE").value_parser(value_parser!(PathBuf));
     Command::new("receipt")
         .about(lang.pick("核对回执", "check a receipt"))
         .long_about(lang.pick(
@@ -62,28 +61,24 @@ pub(super) fn command(lang: Language) -> Command {
              log. A receipt shows that a ballot was accepted, but never how you voted.\n\
              Exit codes: 0 valid, 1 invalid, 2 could not be checked.",
         ))
-        .arg(file("file").required(true).help(lang.pick(
+        .arg(path_argument("file", "FILE").required(true).help(lang.pick(
             "回执文件，或回执图片上二维码里的网址（加引号）",
             "the receipt file, or the link in the receipt picture's QR code (in quotes)",
         )))
-        .arg(Arg::new("poll").long("poll").value_name("WHERE").help(lang.pick(
+        .arg(option("poll", "WHERE").help(lang.pick(
             "哪次表决：公开页的网址；或 record.zip；或一个文件夹，里面有 opening.json 和 election.json（不联网）。回执是网址时可以不填",
             "the poll's public URL, its record.zip, or a folder with opening.json and \
              election.json (works offline). Optional if the receipt is a link",
         )))
-        .arg(file("checkpoint").long("checkpoint").help(lang.pick(
+        .arg(path_option("checkpoint", "FILE").help(lang.pick(
             "公告栏上或别人保存的防改码：用它，而不用服务自己给的",
             "use a saved checkpoint, such as one from the notice board, instead of the service's",
         )))
-        .arg(file("proof").long("proof").requires("checkpoint").help(lang.pick(
+        .arg(path_option("proof", "FILE").requires("checkpoint").help(lang.pick(
             "服务给的证明（log/inclusion 的回答）：不联网时与 --checkpoint 一起用",
             "a saved response from log/inclusion; use it with --checkpoint to check offline",
         )))
-        .arg(
-            Arg::new("json").long("json").action(ArgAction::SetTrue).help(
-                lang.pick("给程序读的 JSON", "print the result as JSON")
-            )
-        )
+        .arg(flag("json").help(lang.pick("给程序读的 JSON", "print the result as JSON")))
 }
 
 /// The results of checking a receipt.
@@ -130,9 +125,8 @@ fn is_unpacked_record(folder: &Path) -> bool {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = |name: &str| optional_path(matches, name);
-    // clap requires the file.
-    let file = path("file").ok_or_else(|| CommandError(String::new()))?;
-    let poll = matches.get_one::<String>("poll").map(String::as_str).or_else(|| as_link(file));
+    let file = required_path(matches, "file")?;
+    let poll = optional_text(matches, "poll").or_else(|| as_link(file));
     let Some(poll) = poll else {
         let advice = lang.pick(
             "请用 --poll 说明是哪次表决：公开页的网址，或 record.zip",

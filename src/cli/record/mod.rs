@@ -3,9 +3,8 @@
 
 use std::fs::File;
 use std::io::{self, BufWriter, Read, Seek, Write as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::value_parser;
 use yepiao_election::archive::{Reader, Tip, Writer};
 use yepiao_election::json;
 use yepiao_election::log::closing::Closing;
@@ -16,9 +15,10 @@ use yepiao_election::record::{
 use yepiao_election::tally::PartialDecryption;
 
 use super::text::Chinese as _;
+use super::trustee::record_argument;
 use super::verify::{audited, refuse_public_record};
 use super::{files, vault};
-use crate::cli::files::{path_option, required_path};
+use crate::cli::args::{group, list_paths, path_option, required_path};
 use crate::cli::prelude::*;
 
 /// The size limits for a signature and for a partial decryption.
@@ -26,52 +26,32 @@ const MAX_SIGNATURE_BYTES: u64 = 4096;
 const MAX_DECRYPTION_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
-    let many = |name: &'static str, help| path_option(name, "FILE", help).action(ArgAction::Append);
-    Command::new("record")
+    let add =
+        Command::new("add")
+            .about(lang.pick(
+                "核对档案和收到的文件，写成新的一份；旧的不动",
+                "verify trustees' files and write a new record that includes them",
+            ))
+            .arg(record_argument(lang))
+            .arg(path_option("signature", "FILE").action(ArgAction::Append).help(
+                lang.pick("保管人的签名文件，可以写多次", "a trustee's signature (repeatable)"),
+            ))
+            .arg(path_option("part", "FILE").action(ArgAction::Append).help(lang.pick(
+                "保管人的开票数据，可以写多次",
+                "a trustee's partial decryption (repeatable)",
+            )))
+            .arg(
+                path_option("out", "FILE")
+                    .required(true)
+                    .help(lang.pick("新的档案写到此文件", "write the new record here")),
+            );
+
+    group("record")
         .about(lang.pick(
             "把保管人的签名和开票数据收进档案",
             "add trustees' signatures and decryptions to a record",
         ))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
-        .subcommand(
-            Command::new("add")
-                .about(lang.pick(
-                    "核对档案和收到的文件，写成新的一份；旧的不动",
-                    "verify trustees' files and write a new record that includes them",
-                ))
-                .arg(
-                    Arg::new("record")
-                        .value_name("RECORD")
-                        .required(true)
-                        .value_parser(value_parser!(PathBuf))
-                        .help(
-                            lang.pick(
-                                "完整档案 full-record.zip",
-                                "the full record, full-record.zip",
-                            ),
-                        ),
-                )
-                .arg(many(
-                    "signature",
-                    lang.pick("保管人的签名文件，可以写多次", "a trustee's signature (repeatable)"),
-                ))
-                .arg(many(
-                    "part",
-                    lang.pick(
-                        "保管人的开票数据，可以写多次",
-                        "a trustee's partial decryption (repeatable)",
-                    ),
-                ))
-                .arg(
-                    path_option(
-                        "out",
-                        "FILE",
-                        lang.pick("新的档案写到此文件", "write the new record here"),
-                    )
-                    .required(true),
-                ),
-        )
+        .subcommand(add)
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
@@ -150,7 +130,7 @@ fn read_signatures(
 ) -> Result<Closing, CommandError> {
     let mut all: Vec<_> =
         request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
-    for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
+    for path in list_paths(matches, "signature") {
         let signed: SignedStatement = read(path, MAX_SIGNATURE_BYTES, lang)?;
         if signed.statement != request.statement.to_string() {
             let text = lang.pick("签的是另一份声明", "this signature is for a different statement");
@@ -172,7 +152,7 @@ fn read_partial_decryptions(
     lang: Language,
 ) -> Result<Vec<Contribution>, CommandError> {
     let mut parts: Vec<Contribution> = Vec::new();
-    for path in matches.get_many::<PathBuf>("part").into_iter().flatten() {
+    for path in list_paths(matches, "part") {
         let part: Contribution = read(path, MAX_DECRYPTION_BYTES, lang)?;
         part.check(request)
             .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;

@@ -6,7 +6,6 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::value_parser;
 use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, RowCode, WordMeaning,
     check_names_are_unmasked, describe_missing_columns, preview, read,
@@ -15,7 +14,7 @@ use yepiao_election::roll::Counting;
 use yepiao_election::rules::{RuleSet, find_place};
 
 use super::{human, json};
-use crate::cli::files::path_option;
+use crate::cli::args::{flag, option, path_argument, path_option};
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 use crate::cli::{files, unix_seconds};
@@ -38,20 +37,15 @@ pub(super) fn command(lang: Language) -> Command {
             "check a roll (.xlsx, .xls, .et or .csv), row by row",
         ))
         .arg(
-            Arg::new("file")
-                .value_name(lang.pick("文件", "FILE"))
+            path_argument("file", lang.pick("文件", "FILE"))
                 .required(true)
-                .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("名册文件；- 为标准输入", "the roll; - for standard input")),
         )
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
-            "给程序读的 JSON（格式见 --help）",
-            "print JSON (see --help for the fields)",
-        )))
+        .arg(flag("json").help(
+            lang.pick("给程序读的 JSON（格式见 --help）", "print JSON (see --help for the fields)"),
+        ))
         .arg(
-            Arg::new("map")
-                .long("map")
-                .value_name(lang.pick("列=内容", "COLUMN=FIELD"))
+            option("map", lang.pick("列=内容", "COLUMN=FIELD"))
                 .action(ArgAction::Append)
                 .value_parser(parse_mapping)
                 .help(lang.pick(
@@ -61,9 +55,7 @@ pub(super) fn command(lang: Language) -> Command {
                 )),
         )
         .arg(
-            Arg::new("word")
-                .long("word")
-                .value_name(lang.pick("词=意思", "WORD=MEANING"))
+            option("word", lang.pick("词=意思", "WORD=MEANING"))
                 .action(ArgAction::Append)
                 .value_parser(parse_word)
                 .help(lang.pick(
@@ -72,25 +64,19 @@ pub(super) fn command(lang: Language) -> Command {
                      with masked ID numbers (repeatable)",
                 )),
         )
-        .arg(Arg::new("without-names").long("without-names").action(ArgAction::SetTrue).help(
-            lang.pick(
-                "没有姓名的房屋也收，记作业主不详",
-                "accept rows without a name, as flats whose owner is unknown",
-            ),
-        ))
-        .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(
-            lang.pick(
-                "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
-                "rule set: national (default), a jurisdiction such as jilin-changchun, or a \
-                 rules.toml file",
-            ),
-        ))
-        .arg(
-            path_option("decisions", lang.pick("文件", "FILE"), lang.pick(
-                    "对各行的决定（JSON，格式见 --help）",
-                    "decisions about rows (JSON, see --help)",
-                )),
-        )
+        .arg(flag("without-names").help(lang.pick(
+            "没有姓名的房屋也收，记作业主不详",
+            "accept rows without a name, as flats whose owner is unknown",
+        )))
+        .arg(option("rules", lang.pick("规则", "PROFILE")).help(lang.pick(
+            "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
+            "rule set: national (default), a jurisdiction such as jilin-changchun, or a \
+             rules.toml file",
+        )))
+        .arg(path_option("decisions", lang.pick("文件", "FILE")).help(lang.pick(
+            "对各行的决定（JSON，格式见 --help）",
+            "decisions about rows (JSON, see --help)",
+        )))
         .after_help(exits)
         .after_long_help(format!(
             "{exits}\n\n{}{}",

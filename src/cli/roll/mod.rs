@@ -5,16 +5,15 @@ mod human;
 mod json;
 mod template;
 
+use crate::cli::args::group;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
-    Command::new("roll")
+    group("roll")
         .about(lang.pick(
             "检查业主名册，或取一份空白模板",
             "check an owners' roll, or get an empty template",
         ))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
         .subcommand(check::command(lang))
         .subcommand(template::command(lang))
 }

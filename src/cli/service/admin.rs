@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-use clap::value_parser;
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::convening::log::RestoreVerdict;
@@ -10,10 +9,12 @@ use yepiao_server::{Provider, Service};
 use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 
-use super::backup::{cannot_read, describe_store_error};
+use super::backup::describe_store_error;
 use super::restore::{LostPolls, check_complete, describe_undone_changes};
-use super::{describe_start_fault, erase, options, sms};
+use super::{describe_start_fault, erase, options, second_factor, sms};
+use crate::cli::args::{choice_option, flag, group, option, path_argument};
 use crate::cli::files;
+use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;
 use crate::cli::verify::parse_saved_note;
 
@@ -21,28 +22,18 @@ pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)
         .about(lang.pick("打印一个一次性的邀请链接", "print a single-use invitation link"))
         .arg(
-            Arg::new("role")
-                .long("role")
-                .value_name("operator|chair|supervisor")
-                .value_parser(["operator", "chair", "supervisor"])
-                .hide_possible_values(true)
+            choice_option("role", &["operator", "chair", "supervisor"])
                 .required(true)
                 .help(lang.pick("成为什么角色", "the role to grant")),
         )
-        .arg(Arg::new("community").long("community").value_name("ID").help(
+        .arg(option("community", "ID").help(
             lang.pick("哪个小区；operator 不需要", "the community to join (omit for operators)"),
         ))
-        .arg(
-            Arg::new("first")
-                .long("first")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("community")
-                .help(lang.pick(
-                    "已经有系统管理员，就什么都不做；否则作废以前的邀请",
-                    "do nothing if an operator account exists; otherwise revoke earlier \
-                     invitations",
-                )),
-        );
+        .arg(flag("first").conflicts_with("community").help(lang.pick(
+            "已经有系统管理员，就什么都不做；否则作废以前的邀请",
+            "do nothing if an operator account exists; otherwise revoke earlier \
+             invitations",
+        )));
 
     let reset =
         options::with_service(Command::new("reset-password"), lang)
@@ -50,12 +41,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "打印一个一次性的链接，用来设新密码",
                 "print a single-use password reset link",
             ))
-            .arg(
-                Arg::new("login")
-                    .required(true)
-                    .value_name("LOGIN")
-                    .help(lang.pick("登录名", "the account's login name")),
-            );
+            .arg(second_factor::login_argument(lang));
 
     let reseal = options::with_service(Command::new("reseal"), lang).about(lang.pick(
         "换密钥之后，把旧密钥加密的个人信息重新加密",
@@ -71,51 +57,35 @@ pub(super) fn command(lang: Language) -> Command {
             "恢复备份或切换备库之后，出示最后签名的检查点，恢复签名",
             "resume signing after a restore or failover, using the latest checkpoints",
         ))
-        .arg(
-            Arg::new("checkpoints")
-                .value_name("FILE")
-                .num_args(0..)
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
-                    "检查点或回执文件，每个进行中的表决至少一个；备份文件夹里的不用写",
-                    "checkpoints or receipts, at least one per active poll; those in the backup \
-                     folder are read automatically",
-                )),
-        )
-        .arg(Arg::new("accept-loss").long("accept-loss").action(ArgAction::SetTrue).help(
-            lang.pick(
-                "没有更新的备份时：缺了记录也继续，公开记录会写明缺了什么",
-                "resume despite missing entries, if there is no newer backup; the public log \
-                 records the loss",
-            ),
-        ))
-        .arg(
-            Arg::new("without-checkpoint")
-                .long("without-checkpoint")
-                .value_name("POLL")
-                .action(ArgAction::Append)
-                .help(lang.pick(
-                    "哪个表决谁都没有检查点，也继续",
-                    "resume this poll even though nobody has a checkpoint for it",
-                )),
-        );
+        .arg(path_argument("checkpoints", "FILE").num_args(0..).help(lang.pick(
+            "检查点或回执文件，每个进行中的表决至少一个；备份文件夹里的不用写",
+            "checkpoints or receipts, at least one per active poll; those in the backup \
+             folder are read automatically",
+        )))
+        .arg(flag("accept-loss").help(lang.pick(
+            "没有更新的备份时：缺了记录也继续，公开记录会写明缺了什么",
+            "resume despite missing entries, if there is no newer backup; the public log \
+             records the loss",
+        )))
+        .arg(option("without-checkpoint", "POLL").action(ArgAction::Append).help(lang.pick(
+            "哪个表决谁都没有检查点，也继续",
+            "resume this poll even though nobody has a checkpoint for it",
+        )));
 
     let clock = options::with_service(Command::new("confirm-clock"), lang).about(
         lang.pick("确认服务器现在的时间是对的", "confirm that the server's clock is correct"),
     );
 
-    Command::new("admin")
+    group("admin")
         .about(
             lang.pick(
                 "邀请第一个账号、重设密码、更换密钥、短信模板",
                 "manage accounts, keys and SMS",
             ),
         )
-        .subcommand_required(true)
-        .arg_required_else_help(true)
         .subcommand(invite)
         .subcommand(reset)
-        .subcommands(super::second_factor::commands(lang))
+        .subcommands(second_factor::commands(lang))
         .subcommand(reseal)
         .subcommand(templates)
         .subcommand(sms::test_command(lang))
@@ -139,7 +109,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     if name == "alert-test" {
         return super::alerts::run_test(matches, lang);
     }
-    if let Some(outcome) = super::second_factor::run(name, matches, lang) {
+    if let Some(outcome) = second_factor::run(name, matches, lang) {
         return outcome;
     }
 
@@ -194,7 +164,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let link = link.map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&format!("{}\n", *link), lang)?;
     if name == "reset-password" {
-        super::second_factor::notify_of_reset_link(service, matches, lang);
+        second_factor::notify_of_reset_link(service, matches, lang);
     }
     Ok(Exit::Good)
 }

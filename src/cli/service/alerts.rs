@@ -2,19 +2,15 @@
 
 use yepiao_server::AlertWebhook;
 
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::service::options;
 
 pub(super) fn url_arg(lang: Language) -> Arg {
-    Arg::new("alert-url")
-        .long("alert-url")
-        .env("YEPIAO_ALERT_URL")
-        .hide_env_values(true)
-        .value_name("URL")
-        .help(lang.pick(
-            "出了问题通知到哪里：企业微信“消息推送”的网址，或者钉钉、飞书群机器人的网址",
-            "where to send alerts: a WeCom, DingTalk or Feishu chat webhook, or your own webhook",
-        ))
+    option("alert-url", "URL").env("YEPIAO_ALERT_URL").hide_env_values(true).help(lang.pick(
+        "出了问题通知到哪里：企业微信“消息推送”的网址，或者钉钉、飞书群机器人的网址",
+        "where to send alerts: a WeCom, DingTalk or Feishu chat webhook, or your own webhook",
+    ))
 }
 
 /// The webhook for alerts, if one is configured. An empty value counts as unset.

@@ -5,7 +5,6 @@ use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use clap::value_parser;
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
 use yepiao_flows::accounts::audit::{self, ChainStatus};
@@ -16,6 +15,7 @@ use yepiao_store::base::identity;
 use yepiao_store::{self as store, BackupError, Connection, StoreError, TimeDelta, Timestamp};
 
 use super::{describe_start_fault, options, rotate};
+use crate::cli::args::{flag, option, path_argument};
 use crate::cli::files::{fault, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::unix_seconds;
@@ -37,34 +37,20 @@ pub(super) fn command(lang: Language) -> Command {
             "back up the database, even while the service runs",
         ))
         .arg(
-            Arg::new("file")
-                .value_name("FILE")
+            path_argument("file", "FILE")
                 .required_unless_present("rotate")
-                .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("新的备份文件（SQLite）", "the backup file to create (SQLite)")),
         )
-        .arg(
-            Arg::new("rotate")
-                .long("rotate")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("file")
-                .help(lang.pick(
-                    "备份到备份文件夹，成功以后删除最旧的；SQLite 和 PostgreSQL 都可以",
-                    "back up to the backup folder, then delete the oldest backups; for SQLite and PostgreSQL",
-                )),
-        )
+        .arg(flag("rotate").conflicts_with("file").help(lang.pick(
+            "备份到备份文件夹，成功以后删除最旧的；SQLite 和 PostgreSQL 都可以",
+            "back up to the backup folder, then delete the oldest backups; for SQLite and PostgreSQL",
+        )))
         .arg(options::backup_dir_arg(lang))
         .args(super::simulation::clock_and_secrets_args(lang))
-        .arg(
-            Arg::new("backup-keep")
-                .long("backup-keep")
-                .env("YEPIAO_BACKUP_KEEP")
-                .value_name("N")
-                .help(lang.pick(
-                    "--rotate 保留几份备份；不写就是 14",
-                    "how many backups --rotate keeps (default: 14)",
-                )),
-        )
+        .arg(option("backup-keep", "N").env("YEPIAO_BACKUP_KEEP").help(lang.pick(
+            "--rotate 保留几份备份；不写就是 14",
+            "how many backups --rotate keeps (default: 14)",
+        )))
 }
 
 /// Converts a backup error into a message in the user's language.

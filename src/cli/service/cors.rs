@@ -2,12 +2,13 @@
 
 use yepiao_server::http::cors::{AllowedOrigins, OriginError};
 
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 const OPTION: &str = "cors-origins";
 
-pub(in crate::cli) fn option(lang: Language) -> Arg {
-    Arg::new(OPTION).long(OPTION).value_name("LIST").help(lang.pick(
+pub(in crate::cli) fn origins_arg(lang: Language) -> Arg {
+    option(OPTION, "LIST").help(lang.pick(
         "允许哪些网站的网页投票、读取表决的公开数据，用逗号隔开；默认都不允许",
         "comma-separated origins whose pages may cast ballots and read public poll data",
     ))

@@ -10,6 +10,7 @@ use yepiao_server::{Keys, SmsSender, check_identity};
 use yepiao_store::Connection;
 use yepiao_store::base::public_url;
 
+use crate::cli::args::{flag, option};
 use crate::cli::prelude::*;
 use crate::cli::service::{options, sms};
 
@@ -19,20 +20,14 @@ pub(super) fn command(lang: Language) -> Command {
             "检查密钥、数据库、操作记录、短信等",
             "check the secrets, database, audit log, SMS and more",
         ))
-        .arg(Arg::new("online").long("online").action(ArgAction::SetTrue).help(lang.pick(
+        .arg(flag("online").help(lang.pick(
             "也连接公开网址检查证书，并向短信公司查询账号和模板",
             "also check the public URL's certificate, and the SMS account and templates",
         )))
-        .arg(
-            Arg::new("format")
-                .long("format")
-                .value_name("FORMAT")
-                .value_parser(["sentences", "lines"])
-                .help(lang.pick(
-                    "sentences 给人看，在终端里默认用它；lines 给脚本读，每项一行",
-                    "sentences for people (the default on a terminal), or stable lines for scripts",
-                )),
-        )
+        .arg(option("format", "FORMAT").value_parser(["sentences", "lines"]).help(lang.pick(
+            "sentences 给人看，在终端里默认用它；lines 给脚本读，每项一行",
+            "sentences for people (the default on a terminal), or stable lines for scripts",
+        )))
 }
 
 /// The loaded secrets, and the SMS sender built from them and the options.

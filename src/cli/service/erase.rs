@@ -5,6 +5,7 @@ use yepiao_server::Service;
 use yepiao_store::ids::CommunityId;
 
 use super::{describe_start_fault, options};
+use crate::cli::args::{option, optional_text};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -23,7 +24,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_name("ID")
                 .help(lang.pick("哪个小区", "the community's ID")),
         )
-        .arg(Arg::new("confirm").long("confirm").value_name("NAME").help(confirm))
+        .arg(option("confirm", "NAME").help(confirm))
 }
 
 pub(super) fn run(
@@ -31,7 +32,7 @@ pub(super) fn run(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Exit, CommandError> {
-    let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
+    let text = |name: &str| optional_text(matches, name);
     let outcome = service
         .erase_community(&CommunityId::new(text("community").unwrap_or_default()), text("confirm"))
         .map_err(|fault| describe_start_fault(&fault, lang))?;

@@ -6,21 +6,19 @@ use std::path::PathBuf;
 use yepiao_platform::shell::{self, quote};
 use yepiao_server::{Service, StartFault};
 
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::service::{first_start, serve};
 
 const INVITE_ARGUMENTS: &str = "admin invite --role operator";
 
 pub(super) fn admin_command_arg(lang: Language) -> Arg {
-    Arg::new("admin-command")
-        .long("admin-command")
-        .env("YEPIAO_ADMIN_COMMAND")
-        .value_name("TEXT")
-        .hide_short_help(true)
-        .help(lang.pick(
+    option("admin-command", "TEXT").env("YEPIAO_ADMIN_COMMAND").hide_short_help(true).help(
+        lang.pick(
             "用本服务的设置运行 yepiao 的命令，例如 sudo yepiaoctl；只用于日志里的提示",
             "the command that log messages tell the operator to run, e.g. sudo yepiaoctl",
-        ))
+        ),
+    )
 }
 
 /// Prints an invitation link if there is no account yet. Logs are stored and shared, so they get

@@ -5,16 +5,12 @@ use yepiao_flows::upkeep::moving::{self, MoveError, MoveOutcome};
 use yepiao_store::{self as store, Connection};
 
 use super::{describe_start_fault, options};
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::random;
 
 pub(super) fn command(lang: Language) -> Command {
-    let to = Arg::new("to")
-        .long("to")
-        .env("YEPIAO_MOVE_TO")
-        .hide_env_values(true)
-        .value_name("URL")
-        .required(true);
+    let to = option("to", "URL").env("YEPIAO_MOVE_TO").hide_env_values(true).required(true);
     options::with_database(Command::new("move"), lang)
         .about(lang.pick(
             "把停下的服务从 SQLite 搬到 PostgreSQL",

@@ -1,9 +1,10 @@
 //! `yepiao openapi`: prints the OpenAPI document, generated from the routes.
 
+use crate::cli::args::flag;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
-    let election = Arg::new("election").long("election").action(ArgAction::SetTrue).help(
+    let election = flag("election").help(
         lang.pick("只打印一次选举用到的接口", "print only the operations that an election needs"),
     );
     Command::new("openapi")

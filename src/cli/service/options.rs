@@ -12,6 +12,7 @@ use yepiao_server::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Tim
 use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
+use crate::cli::args::{choice_option, flag, option, optional_text, path_option};
 use crate::cli::files;
 use crate::cli::prelude::*;
 use crate::cli::service::{first_start, simulation};
@@ -20,11 +21,9 @@ use crate::pages::PAGES;
 /// Adds the option `--database`.
 pub(super) fn with_database(command: Command, lang: Language) -> Command {
     command.arg(
-        Arg::new("database")
-            .long("database")
+        option("database", "URL")
             .env("YEPIAO_DATABASE")
             .hide_env_values(true)
-            .value_name("URL")
             .default_value("sqlite:yepiao.db")
             .help(lang.pick(
                 "数据库：sqlite:文件 或 postgres://…",
@@ -51,116 +50,70 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
 }
 
 fn define_service_options(command: Command, lang: Language) -> Command {
-    let number = |name: &'static str, env: &'static str, default: &'static str, zh, en| {
-        let parser = value_parser!(u32).range(1..=1_000_000);
-        Arg::new(name)
-            .long(name)
-            .env(env)
-            .value_name("N")
+    let number = |name, default: &'static str| {
+        option(name, "N")
             .default_value(default)
-            .value_parser(parser)
-            .help(lang.pick(zh, en))
-    };
-    let text = |name: &'static str, env: &'static str, zh, en| {
-        Arg::new(name).long(name).env(env).value_name("TEXT").help(lang.pick(zh, en))
+            .value_parser(value_parser!(u32).range(1..=1_000_000))
     };
 
     super::sms::with_provider(super::budgets::with_limits(with_database(command, lang), lang), lang)
+        .arg(path_option("secrets-file", "FILE").env("YEPIAO_SECRETS_FILE").help(lang.pick(
+            "密钥文件；不写就用 YEPIAO_SECRETS 的内容，或者数据库旁边的 secrets.toml",
+            "the secrets file (default: the contents of YEPIAO_SECRETS, or secrets.toml \
+             next to the database)",
+        )))
         .arg(
-            Arg::new("secrets-file")
-                .long("secrets-file")
-                .env("YEPIAO_SECRETS_FILE")
-                .value_name("FILE")
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
-                    "密钥文件；不写就用 YEPIAO_SECRETS 的内容，或者数据库旁边的 secrets.toml",
-                    "the secrets file (default: the contents of YEPIAO_SECRETS, or secrets.toml \
-                     next to the database)",
-                )),
-        )
-        .arg(
-            Arg::new("public-url")
-                .long("public-url")
+            option("public-url", "URL")
                 .env("YEPIAO_PUBLIC_URL")
-                .value_name("URL")
                 .default_value("http://localhost:8080")
                 .help(lang.pick(
                     "大家在浏览器里输入的网址；不写就随服务实际的地址",
                     "the base URL for links (default: the running service's address)",
                 )),
         )
+        .arg(option("sms-url", "URL").env("YEPIAO_SMS_URL").hide_env_values(true).help(lang.pick(
+            "短信网关的地址；没有就不发短信",
+            "the SMS gateway's URL; no messages are sent without a gateway",
+        )))
         .arg(
-            Arg::new("sms-url")
-                .long("sms-url")
-                .env("YEPIAO_SMS_URL")
-                .hide_env_values(true)
-                .value_name("URL")
-                .help(lang.pick(
-                    "短信网关的地址；没有就不发短信",
-                    "the SMS gateway's URL; no messages are sent without a gateway",
-                )),
-        )
-        .arg(
-            Arg::new("sms-signature")
-                .long("sms-signature")
+            option("sms-signature", "TEXT")
                 .env("YEPIAO_SMS_SIGNATURE")
-                .value_name("TEXT")
                 .default_value("业主大会")
                 .help(lang.pick(
                     "在运营商登记的短信签名，【】里的字",
                     "the registered SMS signature (the sender name inside 【】)",
                 )),
         )
-        .arg(
-            Arg::new("identity-url")
-                .long("identity-url")
-                .env("YEPIAO_IDENTITY_URL")
-                .hide_env_values(true)
-                .value_name("URL")
-                .help(lang.pick(
-                    "实名认证服务的地址，里面写一处 {reference}；没有就不用这种方式确认身份",
-                    "the URL of an optional real-name service that verifies voters' identity; \
-                     must contain {reference}",
-                )),
-        )
-        .arg(text(
-            "operator",
-            "YEPIAO_OPERATOR",
-            "运营单位的名称，写在个人信息处理规则里",
-            "who runs the service, for the privacy notice",
-        ))
-        .arg(text(
-            "operator-contact",
-            "YEPIAO_OPERATOR_CONTACT",
-            "运营单位的电话、地址或邮箱，写在个人信息处理规则里",
-            "the operator's phone, address or e-mail, for the privacy notice",
-        ))
-        .arg(text(
-            "icp",
-            "YEPIAO_ICP",
-            "ICP 备案号，写在每一页的底部",
-            "the ICP number, shown in the page footer",
-        ))
-        .arg(text(
-            "police-number",
-            "YEPIAO_POLICE_NUMBER",
-            "公安备案号，写在每一页的底部",
-            "the police filing number, shown in the page footer",
-        ))
-        .arg(Arg::new("holidays").long("holidays").env("YEPIAO_HOLIDAYS").value_name("FILE").help(
+        .arg(option("identity-url", "URL").env("YEPIAO_IDENTITY_URL").hide_env_values(true).help(
             lang.pick(
-                "国务院新公布的放假安排，写法同规则里的 [calendar]；用于还没有公示名册的表决",
-                "public holidays announced since this release, in a rule set's [calendar] \
-                 format; applies to polls whose roll is not yet published",
+                "实名认证服务的地址，里面写一处 {reference}；没有就不用这种方式确认身份",
+                "the URL of an optional real-name service that verifies voters' identity; \
+                 must contain {reference}",
             ),
         ))
+        .arg(option("operator", "TEXT").env("YEPIAO_OPERATOR").help(lang.pick(
+            "运营单位的名称，写在个人信息处理规则里",
+            "who runs the service, for the privacy notice",
+        )))
+        .arg(option("operator-contact", "TEXT").env("YEPIAO_OPERATOR_CONTACT").help(lang.pick(
+            "运营单位的电话、地址或邮箱，写在个人信息处理规则里",
+            "the operator's phone, address or e-mail, for the privacy notice",
+        )))
+        .arg(option("icp", "TEXT").env("YEPIAO_ICP").help(
+            lang.pick("ICP 备案号，写在每一页的底部", "the ICP number, shown in the page footer"),
+        ))
+        .arg(option("police-number", "TEXT").env("YEPIAO_POLICE_NUMBER").help(lang.pick(
+            "公安备案号，写在每一页的底部",
+            "the police filing number, shown in the page footer",
+        )))
+        .arg(option("holidays", "FILE").env("YEPIAO_HOLIDAYS").help(lang.pick(
+            "国务院新公布的放假安排，写法同规则里的 [calendar]；用于还没有公示名册的表决",
+            "public holidays announced since this release, in a rule set's [calendar] \
+             format; applies to polls whose roll is not yet published",
+        )))
         .arg(
-            Arg::new("replication")
-                .long("replication")
+            choice_option("replication", &["unknown", "synchronous"])
                 .env("YEPIAO_REPLICATION")
-                .value_name("unknown|synchronous")
-                .value_parser(["unknown", "synchronous"])
-                .hide_possible_values(true)
                 .default_value("unknown")
                 .help(lang.pick(
                     "synchronous：您保证 PostgreSQL 只会切换到同步备库，切换后表决自动继续",
@@ -171,49 +124,32 @@ fn define_service_options(command: Command, lang: Language) -> Command {
         .arg(backup_dir_arg(lang))
         .arg(super::alerts::url_arg(lang))
         .arg(super::time_stamps::url_arg(lang))
+        .arg(option("https-ca-file", "FILE").env("YEPIAO_HTTPS_CA_FILE").help(lang.pick(
+            "检查公开网址的证书时，另外信任这个文件（PEM）里的签发机构",
+            "extra CA certificates (PEM) to trust when checking the public URL",
+        )))
         .arg(
-            Arg::new("https-ca-file")
-                .long("https-ca-file")
-                .env("YEPIAO_HTTPS_CA_FILE")
-                .value_name("FILE")
-                .help(lang.pick(
-                    "检查公开网址的证书时，另外信任这个文件（PEM）里的签发机构",
-                    "extra CA certificates (PEM) to trust when checking the public URL",
-                )),
+            number("connections", "10")
+                .env("YEPIAO_CONNECTIONS")
+                .help(lang.pick("数据库连接数上限", "maximum number of database connections")),
         )
-        .arg(number(
-            "connections",
-            "YEPIAO_CONNECTIONS",
-            "10",
-            "数据库连接数上限",
-            "maximum number of database connections",
-        ))
-        .arg(number(
-            "rate-address",
-            "YEPIAO_RATE_ADDRESS",
-            "1200",
-            "每个网络地址每分钟的请求数",
-            "requests per minute per IP address",
-        ))
-        .arg(number(
-            "rate-attempts",
-            "YEPIAO_RATE_ATTEMPTS",
-            "30",
+        .arg(
+            number("rate-address", "1200").env("YEPIAO_RATE_ADDRESS").help(
+                lang.pick("每个网络地址每分钟的请求数", "requests per minute per IP address"),
+            ),
+        )
+        .arg(number("rate-attempts", "30").env("YEPIAO_RATE_ATTEMPTS").help(lang.pick(
             "每个网络地址每分钟试密码或链接的次数",
             "password or link attempts per minute per IP address",
-        ))
-        .arg(number(
-            "rate-account",
-            "YEPIAO_RATE_ACCOUNT",
-            "600",
-            "每个账号每分钟的请求数",
-            "requests per minute per account",
-        ))
+        )))
         .arg(
-            Arg::new("proxies")
-                .long("proxies")
+            number("rate-account", "600")
+                .env("YEPIAO_RATE_ACCOUNT")
+                .help(lang.pick("每个账号每分钟的请求数", "requests per minute per account")),
+        )
+        .arg(
+            option("proxies", "N")
                 .env("YEPIAO_PROXIES")
-                .value_name("N")
                 .default_value("0")
                 .value_parser(value_parser!(u8))
                 .help(lang.pick(
@@ -221,21 +157,13 @@ fn define_service_options(command: Command, lang: Language) -> Command {
                     "number of reverse proxies that append to X-Forwarded-For",
                 )),
         )
+        .arg(flag("test-clock").env("YEPIAO_TEST_CLOCK").help(lang.pick(
+            "时间可以往前拨；只用于测试，须配合测试密钥",
+            "allow moving the clock forward; requires test secrets",
+        )))
         .arg(
-            Arg::new("test-clock")
-                .long("test-clock")
-                .env("YEPIAO_TEST_CLOCK")
-                .action(ArgAction::SetTrue)
-                .help(lang.pick(
-                    "时间可以往前拨；只用于测试，须配合测试密钥",
-                    "allow moving the clock forward; requires test secrets",
-                )),
-        )
-        .arg(
-            Arg::new("test-clock-from")
-                .long("test-clock-from")
+            option("test-clock-from", "TIME")
                 .requires("test-clock")
-                .value_name("TIME")
                 .value_parser(|text: &str| {
                     text.parse::<jiff::Timestamp>().map_err(|error| error.to_string())
                 })
@@ -249,12 +177,10 @@ fn define_service_options(command: Command, lang: Language) -> Command {
 
 /// The option `--backup-dir`.
 pub(super) fn backup_dir_arg(lang: Language) -> Arg {
-    Arg::new("backup-dir").long("backup-dir").env("YEPIAO_BACKUP_DIR").value_name("FOLDER").help(
-        lang.pick(
-            "备份文件夹：存放 yepiao backup --rotate 的备份，以及各个表决最新的检查点",
-            "the folder for yepiao backup --rotate and for each poll's latest checkpoint",
-        ),
-    )
+    option("backup-dir", "FOLDER").env("YEPIAO_BACKUP_DIR").help(lang.pick(
+        "备份文件夹：存放 yepiao backup --rotate 的备份，以及各个表决最新的检查点",
+        "the folder for yepiao backup --rotate and for each poll's latest checkpoint",
+    ))
 }
 
 /// The backup folder, if one is configured.
@@ -451,7 +377,7 @@ pub(super) fn settings(
 
 /// The replication mode that the operator has declared with `--replication`.
 pub(super) fn replication(matches: &ArgMatches) -> Replication {
-    match matches.get_one::<String>("replication").map(String::as_str) {
+    match optional_text(matches, "replication") {
         Some("synchronous") => Replication::Synchronous,
         _ => Replication::Unknown,
     }
@@ -524,7 +450,7 @@ pub(super) fn site(matches: &ArgMatches) -> Site {
 
 /// The URL of the real-name verification service. An empty value counts as unset.
 pub(super) fn identity_url(matches: &ArgMatches) -> Option<&str> {
-    matches.get_one::<String>("identity-url").map(String::as_str).filter(|text| !text.is_empty())
+    optional_text(matches, "identity-url").filter(|text| !text.is_empty())
 }
 
 /// The public URL of the service.

@@ -3,16 +3,16 @@
 
 use std::path::PathBuf;
 
-use clap::value_parser;
 use yepiao_crypto::hash::Digest;
 
+use crate::cli::args::path_option;
 use crate::cli::files::{NewFile, create_folder};
 use crate::cli::prelude::*;
 use crate::cli::version;
 use crate::pages::PAGES;
 
 pub(super) fn command(lang: Language) -> Command {
-    let out = Arg::new("out").long("out").value_name("DIR").value_parser(value_parser!(PathBuf));
+    let out = path_option("out", "DIR");
     Command::new("pages")
         .about(
             lang.pick("打印离线网页的 SHA-256", "print the SHA-256 of the pages that work offline"),

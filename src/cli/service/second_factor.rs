@@ -11,51 +11,45 @@ use super::{describe_start_fault, options, sms};
 use crate::cli::prelude::*;
 
 pub(super) fn commands(lang: Language) -> [Command; 4] {
-    let command = |name: &'static str, zh, en| {
-        options::with_service(Command::new(name), lang).about(lang.pick(zh, en))
-    };
-    let login = || {
-        Arg::new("login")
-            .required(true)
-            .value_name("LOGIN")
-            .help(lang.pick("登录名", "the account's login name"))
-    };
+    let command = |name: &'static str| options::with_service(Command::new(name), lang);
     let state = Arg::new("state")
         .value_name("on|off")
         .value_parser(["on", "off"])
         .hide_possible_values(true);
 
     [
-        command(
-            "second-factor",
-            "开启或关闭工作人员的登录验证码",
-            "turn staff sign-in codes on or off",
-        )
-        .arg(state.help(
-            lang.pick(
+        command("second-factor")
+            .about(
+                lang.pick("开启或关闭工作人员的登录验证码", "turn staff sign-in codes on or off"),
+            )
+            .arg(state.help(lang.pick(
                 "on 开启，off 关闭；不写就只看现在的状态",
                 "omit to show the current setting",
-            ),
-        )),
-        command(
-            "sign-in-code",
-            "给收不到短信的工作人员一个临时验证码",
-            "print a sign-in code for someone who cannot receive SMS",
-        )
-        .arg(login()),
-        command(
-            "set-phone",
-            "给丢了手机的工作人员换手机号；手机号从标准输入读",
-            "change an account's phone number (read from standard input)",
-        )
-        .arg(login()),
-        command(
-            "remove-authenticator",
-            "给手机和备用码都丢了的工作人员停用验证器",
-            "remove an account's lost authenticator app",
-        )
-        .arg(login()),
+            ))),
+        command("sign-in-code")
+            .about(lang.pick(
+                "给收不到短信的工作人员一个临时验证码",
+                "print a sign-in code for someone who cannot receive SMS",
+            ))
+            .arg(login_argument(lang)),
+        command("set-phone")
+            .about(lang.pick(
+                "给丢了手机的工作人员换手机号；手机号从标准输入读",
+                "change an account's phone number (read from standard input)",
+            ))
+            .arg(login_argument(lang)),
+        command("remove-authenticator")
+            .about(lang.pick(
+                "给手机和备用码都丢了的工作人员停用验证器",
+                "remove an account's lost authenticator app",
+            ))
+            .arg(login_argument(lang)),
     ]
+}
+
+pub(super) fn login_argument(lang: Language) -> Arg {
+    let help = lang.pick("登录名", "the account's login name");
+    Arg::new("login").required(true).value_name("LOGIN").help(help)
 }
 
 /// Runs the command `name`. Returns `None` if it is none of these.

@@ -11,6 +11,7 @@ use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_server::{Service, StartFault};
 
 use super::{describe_start_fault, first_account, first_start, options};
+use crate::cli::args::{choice_option, option, optional_text};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -20,10 +21,8 @@ pub(super) fn command(lang: Language) -> Command {
             "run the service, creating its database if needed",
         ))
         .arg(
-            Arg::new("listen")
-                .long("listen")
+            option("listen", "HOST:PORT")
                 .env("YEPIAO_LISTEN")
-                .value_name("HOST:PORT")
                 .default_value("127.0.0.1:8080")
                 .help(lang.pick(
                     "监听的地址；端口 0 表示任选一个",
@@ -32,18 +31,14 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .arg(
             // Compose and Kubernetes use YEPIAO_PORT for other things, so this has no variable.
-            Arg::new("port").long("port").value_name("N").value_parser(value_parser!(u16)).help(
-                lang.pick(
-                    "端口，代替 --listen 里的端口；0 表示任选一个",
-                    "the port, instead of the one in --listen; 0 picks a free one",
-                ),
-            ),
+            option("port", "N").value_parser(value_parser!(u16)).help(lang.pick(
+                "端口，代替 --listen 里的端口；0 表示任选一个",
+                "the port, instead of the one in --listen; 0 picks a free one",
+            )),
         )
         .arg(
-            Arg::new("cache-mib")
-                .long("cache-mib")
+            option("cache-mib", "N")
                 .env("YEPIAO_CACHE_MIB")
-                .value_name("N")
                 .default_value("256")
                 .value_parser(value_parser!(u64).range(1..=1_000_000))
                 .help(lang.pick(
@@ -52,34 +47,21 @@ pub(super) fn command(lang: Language) -> Command {
                      much disk space",
                 )),
         )
-        .arg(super::cors::option(lang).env("YEPIAO_CORS_ORIGINS"))
+        .arg(super::cors::origins_arg(lang).env("YEPIAO_CORS_ORIGINS"))
+        .arg(option("log", "FILTER").env("YEPIAO_LOG").default_value("info").help(lang.pick(
+            "日志的详细程度：error、warn、info、debug",
+            "log level: error, warn, info, debug",
+        )))
         .arg(
-            Arg::new("log")
-                .long("log")
-                .env("YEPIAO_LOG")
-                .value_name("FILTER")
-                .default_value("info")
-                .help(lang.pick(
-                    "日志的详细程度：error、warn、info、debug",
-                    "log level: error, warn, info, debug",
-                )),
-        )
-        .arg(
-            Arg::new("log-format")
-                .long("log-format")
+            choice_option("log-format", &["json", "text"])
                 .env("YEPIAO_LOG_FORMAT")
-                .value_name("json|text")
-                .value_parser(["json", "text"])
-                .hide_possible_values(true)
                 .default_value("text")
                 .help(lang.pick("日志的格式", "log format")),
         )
         .arg(
-            Arg::new("test-without")
-                .long("test-without")
+            option("test-without", "sms,public-url")
                 .requires("test-time")
                 .hide(true)
-                .value_name("sms,public-url")
                 .value_delimiter(',')
                 .value_parser(["sms", "public-url"])
                 .help(lang.pick(
@@ -145,7 +127,7 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), CommandError
         .with_env_filter(filter)
         .with_writer(std::io::stderr)
         .with_ansi(false);
-    let init_result = match matches.get_one::<String>("log-format").map(String::as_str) {
+    let init_result = match optional_text(matches, "log-format") {
         Some("json") => builder.json().flatten_event(true).try_init(),
         _ => builder.try_init(),
     };

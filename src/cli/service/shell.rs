@@ -6,8 +6,8 @@ use clap::value_parser;
 use clap_complete::Shell;
 
 use crate::cli;
+use crate::cli::args::path_option;
 use crate::cli::files::fault;
-use crate::cli::files::path_option;
 use crate::cli::prelude::*;
 
 pub(super) fn completions_command(lang: Language) -> Command {
@@ -20,8 +20,9 @@ pub(super) fn completions_command(lang: Language) -> Command {
 }
 
 pub(super) fn man_command(lang: Language) -> Command {
-    let out =
-        path_option("out", "DIR", lang.pick("写到哪个文件夹", "the output folder")).required(true);
+    let out = path_option("out", "DIR")
+        .required(true)
+        .help(lang.pick("写到哪个文件夹", "the output folder"));
 
     Command::new("man").about(lang.pick("生成 man 手册", "write the man pages")).arg(out)
 }

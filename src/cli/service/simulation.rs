@@ -1,6 +1,5 @@
 //! The hidden options with which a test controls the time and the random numbers.
 
-use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use clap::value_parser;
@@ -10,43 +9,33 @@ use yepiao_server::{Simulation, StartFault};
 use yepiao_store::Timestamp;
 
 use super::{backup, describe_start_fault, options};
+use crate::cli::args::{option, path_option};
 use crate::cli::prelude::*;
 
 /// Stands in for the system time in a command that does not open the service.
 static COMMAND_TIME: OnceLock<Timestamp> = OnceLock::new();
 
 pub(super) fn clock_arg(lang: Language) -> Arg {
-    Arg::new("test-simulation")
-        .long("test-simulation")
-        .hide(true)
-        .value_name("FILE")
-        .value_parser(value_parser!(PathBuf))
-        .help(lang.pick(
-            "时间停在这个文件里的毫秒数；须配合测试密钥",
-            "stop the clock at the Unix milliseconds in this file; requires test secrets",
-        ))
+    path_option("test-simulation", "FILE").hide(true).help(lang.pick(
+        "时间停在这个文件里的毫秒数；须配合测试密钥",
+        "stop the clock at the Unix milliseconds in this file; requires test secrets",
+    ))
 }
 
 pub(super) fn seed_arg(lang: Language) -> Arg {
-    Arg::new("test-seed")
-        .long("test-seed")
-        .hide(true)
-        .value_name("N")
-        .value_parser(value_parser!(u64))
-        .help(lang.pick(
+    option("test-seed", "N").hide(true).value_parser(value_parser!(u64)).help(
+        lang.pick(
             "随机数的种子；须配合测试密钥",
             "the seed for random numbers; requires test secrets",
-        ))
+        ),
+    )
 }
 
 /// The options for a command that otherwise needs no secrets.
 pub(super) fn clock_and_secrets_args(lang: Language) -> [Arg; 2] {
-    let secrets = Arg::new("secrets-file")
-        .long("secrets-file")
+    let secrets = path_option("secrets-file", "FILE")
         .requires("test-simulation")
         .hide(true)
-        .value_name("FILE")
-        .value_parser(value_parser!(PathBuf))
         .help(lang.pick("测试密钥", "the test secrets"));
 
     [clock_arg(lang), secrets]

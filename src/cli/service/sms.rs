@@ -9,6 +9,7 @@ use yepiao_server::{
 use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 /// The longest line that is read as a phone number, in bytes.
@@ -17,68 +18,38 @@ const MAX_LINE_BYTES: u64 = 200;
 /// Adds the SMS provider options. They are validated on use rather than by clap, so that errors are
 /// in the user's language.
 pub(super) fn with_provider(command: Command, lang: Language) -> Command {
-    let option = |name: &'static str, env: &'static str, value: &'static str, zh, en| {
-        Arg::new(name).long(name).env(env).value_name(value).help(lang.pick(zh, en))
-    };
     command.args([
-        option(
-            "sms-provider",
-            "YEPIAO_SMS_PROVIDER",
-            "NAME",
+        option("sms-provider", "NAME").env("YEPIAO_SMS_PROVIDER").help(lang.pick(
             "短信公司：aliyun、aliyun-verify（只发验证码）、tencent；不写就是 webhook，即 --sms-url",
             "the SMS provider: aliyun, aliyun-verify (codes only), tencent, or webhook (the \
              default, which uses --sms-url)",
-        ),
-        option(
-            "sms-templates",
-            "YEPIAO_SMS_TEMPLATES",
-            "4|4-no-link",
+        )),
+        option("sms-templates", "4|4-no-link").env("YEPIAO_SMS_TEMPLATES").help(lang.pick(
             "短信模板，见 yepiao admin sms-templates；不写就是 4，运营商不让带链接就用 4-no-link",
             "the SMS templates (see yepiao admin sms-templates): 4, the default, or 4-no-link if \
              the carriers block links",
-        ),
-        option(
-            "sms-template-ids",
-            "YEPIAO_SMS_TEMPLATE_IDS",
-            "NAME=ID,…",
-            "短信公司给每个模板的编号",
-            "the provider's ID for each template",
-        ),
-        option(
-            "sms-app-id",
-            "YEPIAO_SMS_APP_ID",
-            "ID",
-            "腾讯云短信的 SDKAppID",
-            "Tencent's SDKAppID",
-        ),
-        option(
-            "sms-region",
-            "YEPIAO_SMS_REGION",
-            "REGION",
+        )),
+        option("sms-template-ids", "NAME=ID,…")
+            .env("YEPIAO_SMS_TEMPLATE_IDS")
+            .help(lang.pick("短信公司给每个模板的编号", "the provider's ID for each template")),
+        option("sms-app-id", "ID")
+            .env("YEPIAO_SMS_APP_ID")
+            .help(lang.pick("腾讯云短信的 SDKAppID", "Tencent's SDKAppID")),
+        option("sms-region", "REGION").env("YEPIAO_SMS_REGION").help(lang.pick(
             "腾讯云的地域，不写就是 ap-guangzhou",
             "the Tencent Cloud region (default: ap-guangzhou)",
-        ),
-        option(
-            "sms-calls",
-            "YEPIAO_SMS_CALLS",
-            "N",
+        )),
+        option("sms-calls", "N").env("YEPIAO_SMS_CALLS").help(lang.pick(
             "最多同时向短信公司或网关发几个请求，1 到 256；不写就是 64",
             "how many calls to the provider or gateway may run at once, 1 to 256; the default is 64",
+        )),
+        option("sms-endpoint", "URL").env("YEPIAO_SMS_ENDPOINT").help(
+            lang.pick("不用短信公司默认的地址，改用这个", "override the provider's API endpoint"),
         ),
-        option(
-            "sms-endpoint",
-            "YEPIAO_SMS_ENDPOINT",
-            "URL",
-            "不用短信公司默认的地址，改用这个",
-            "override the provider's API endpoint",
-        ),
-        option(
-            "sms-ca-file",
-            "YEPIAO_SMS_CA_FILE",
-            "FILE",
+        option("sms-ca-file", "FILE").env("YEPIAO_SMS_CA_FILE").help(lang.pick(
             "发短信时只信任这个文件（PEM）里的证书机构",
             "when sending SMS, trust only the CA certificates in this PEM file",
-        ),
+        )),
     ])
 }
 

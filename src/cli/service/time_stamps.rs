@@ -3,19 +3,15 @@
 use yepiao_flows::base::secrets::{Secrets, StampLogin};
 use yepiao_server::{Keys, StampAuthority};
 
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 pub(super) fn url_arg(lang: Language) -> Arg {
-    Arg::new("tsa-url")
-        .long("tsa-url")
-        .env("YEPIAO_TSA_URL")
-        .hide_env_values(true)
-        .value_name("URL")
-        .help(lang.pick(
-            "时间戳机构（RFC 3161）的网址；不填就不申请时间戳",
-            "the address of a time-stamp authority (RFC 3161); without it no time stamps are \
-             requested",
-        ))
+    option("tsa-url", "URL").env("YEPIAO_TSA_URL").hide_env_values(true).help(lang.pick(
+        "时间戳机构（RFC 3161）的网址；不填就不申请时间戳",
+        "the address of a time-stamp authority (RFC 3161); without it no time stamps are \
+         requested",
+    ))
 }
 
 /// Reads the timestamp authority, if one is configured. An empty value counts as unset.

@@ -19,7 +19,7 @@ mod trustees;
 use std::path::{Path, PathBuf};
 
 use chacha20::ChaCha20Rng;
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command, value_parser};
 use election::{Outputs, check_record_size, hold};
 use progress::Progress;
 use rand_core::{Rng as _, SeedableRng as _};
@@ -33,6 +33,7 @@ use super::files::{NewFile, create_folder, fault};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{CommandError, Exit, files};
+use crate::cli::args::{option, path_option};
 
 /// The parameters of a simulation.
 #[derive(Default)]
@@ -62,94 +63,62 @@ const SEEDED_TIME: u64 = 1_767_225_600;
 const DEFAULT_SEATS: u32 = 5;
 
 pub(super) fn command(lang: Language) -> Command {
-    let number = |name: &'static str, range: std::ops::RangeInclusive<i64>, zh, en| {
-        let parser = value_parser!(u32).range(range);
-        Arg::new(name).long(name).value_name("N").value_parser(parser).help(lang.pick(zh, en))
+    let number = |name, range: std::ops::RangeInclusive<i64>| {
+        option(name, "N").value_parser(value_parser!(u32).range(range))
     };
     Command::new("simulate")
         .about(
             lang.pick("用真实代码模拟一次完整的表决", "simulate an election and write its record"),
         )
-        .arg(number("voters", 1..=50_000, "表决权人数", "voters on the roll").default_value("200"))
         .arg(
-            number(
-                "candidates",
-                0..=99,
-                "候选人数；0 表示没有选举",
-                "number of candidates; 0 for no election",
-            )
-            .default_value("9"),
+            number("voters", 1..=50_000)
+                .default_value("200")
+                .help(lang.pick("表决权人数", "voters on the roll")),
         )
-        .arg(number(
-            "seats",
-            0..=11,
+        .arg(
+            number("candidates", 0..=99).default_value("9").help(
+                lang.pick("候选人数；0 表示没有选举", "number of candidates; 0 for no election"),
+            ),
+        )
+        .arg(number("seats", 0..=11).help(lang.pick(
             "应选人数，也是最多可选人数；默认 5，不超过候选人数",
             "seats, and the maximum choices per voter (default: up to 5)",
-        ))
+        )))
         .arg(
-            number(
-                "matters",
-                0..=50,
-                "同意/反对/弃权的事项数",
-                "number of yes/no/abstain proposals",
-            )
-            .default_value("3"),
+            number("matters", 0..=50)
+                .default_value("3")
+                .help(lang.pick("同意/反对/弃权的事项数", "number of yes/no/abstain proposals")),
         )
         .arg(
-            Arg::new("trustees")
-                .long("trustees")
-                .value_name("T-of-N")
-                .default_value("3-of-5")
-                .value_parser(parse_trustees)
-                .help(lang.pick(
+            option("trustees", "T-of-N").default_value("3-of-5").value_parser(parse_trustees).help(
+                lang.pick(
                     "钥匙保管人：N 人中需 T 人，T 要超过一半",
                     "require T of N trustees; T must be more than half",
-                )),
+                ),
+            ),
         )
-        .arg(
-            Arg::new("trustee-list")
-                .long("trustee-list")
-                .value_name("FILE")
-                .conflicts_with("trustees")
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
-                    "别人的公钥名单；档案只到封票，由他们开票",
-                    "external trustees' public keys; stops before decryption",
-                )),
-        )
-        .arg(number(
-            "paper",
-            0..=50_000,
+        .arg(path_option("trustee-list", "FILE").conflicts_with("trustees").help(lang.pick(
+            "别人的公钥名单；档案只到封票，由他们开票",
+            "external trustees' public keys; stops before decryption",
+        )))
+        .arg(number("paper", 0..=50_000).help(lang.pick(
             "用纸质选票的人数；默认二十分之一",
             "voters who use paper ballots (default: 5%)",
-        ))
-        .arg(number(
-            "voids",
-            0..=50_000,
-            "作废的选票数；默认五十分之一",
-            "ballots to void (default: 2%)",
-        ))
-        .arg(number(
-            "revotes",
-            0..=50_000,
-            "改投的人数；默认没有",
-            "voters who vote again (default: none)",
-        ))
+        )))
         .arg(
-            Arg::new("out")
-                .long("out")
-                .value_name("DIR")
-                .default_value("simulation")
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
-                    "存放 record.zip、people.bel、area.bel 和 expected.json 的文件夹",
-                    "folder for record.zip, people.bel, area.bel and expected.json",
-                )),
+            number("voids", 0..=50_000)
+                .help(lang.pick("作废的选票数；默认五十分之一", "ballots to void (default: 2%)")),
         )
         .arg(
-            Arg::new("seed")
-                .long("seed")
-                .value_name("TEXT")
+            number("revotes", 0..=50_000)
+                .help(lang.pick("改投的人数；默认没有", "voters who vote again (default: none)")),
+        )
+        .arg(path_option("out", "DIR").default_value("simulation").help(lang.pick(
+            "存放 record.zip、people.bel、area.bel 和 expected.json 的文件夹",
+            "folder for record.zip, people.bel, area.bel and expected.json",
+        )))
+        .arg(
+            option("seed", "TEXT")
                 .help(lang.pick("相同的种子得到相同的文件", "the same seed gives the same files")),
         )
 }

@@ -4,15 +4,15 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 use super::key::Key;
 use super::key_argument;
+use crate::cli::args::{option, path_option, required_path};
 use crate::cli::files::NewFile;
-use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, passphrase, random, vault};
@@ -24,13 +24,7 @@ const MAX_MESSAGE_BYTES: u64 = 1 << 20;
 const MAX_JOINT_KEY_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
-    let number = |name: &'static str, help| {
-        Arg::new(name)
-            .long(name)
-            .value_name("N")
-            .value_parser(value_parser!(u32).range(1..=255))
-            .help(help)
-    };
+    let number = |name| option(name, "N").value_parser(value_parser!(u32).range(1..=255));
     let about = lang.pick(
         "几个人共管一把钥匙：每个人反复运行同一条命令，直到做好",
         "create a joint key; each member reruns this until it is done",
@@ -38,10 +32,10 @@ pub(super) fn command(lang: Language) -> Command {
     let long = lang.pick(
         "几个人共管一把钥匙，超过半数的人到场才能开票。\n\
          每人第一次运行时写明自己的号数、总人数和开票所需人数，例如：\n\
-           \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹 \\\n\
-             \x20   --member 2 --members 3 --threshold 2\n\
+         \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹 \\\n\
+         \x20   --member 2 --members 3 --threshold 2\n\
          程序在文件夹里放一个文件；请发给其他成员，把收到的文件也放进去，再运行：\n\
-           \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹\n\
+         \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹\n\
          一共三轮。每收到一份都先核对；谁的不对，程序会说是第几号成员。",
         "Several people share one key. More than half of them are needed to decrypt\n\
          the totals. On the first run, give your member number, the number of members\n\
@@ -59,37 +53,24 @@ pub(super) fn command(lang: Language) -> Command {
         .long_about(long)
         .arg(key_argument(lang))
         .arg(
-            path_option(
-                "folder",
-                "DIR",
+            path_option("folder", "DIR").required(true).help(
                 lang.pick("大家的文件放在这个文件夹里", "the folder with all members' messages"),
-            )
-            .required(true),
+            ),
         )
         .arg(
-            number(
-                "member",
-                lang.pick("第一次：自己是第几号成员", "first run: your member number"),
-            )
-            .requires_all(["members", "threshold"]),
+            number("member")
+                .requires_all(["members", "threshold"])
+                .help(lang.pick("第一次：自己是第几号成员", "first run: your member number")),
         )
         .arg(
-            number(
-                "members",
-                lang.pick("第一次：一共几个成员", "first run: the number of members"),
-            )
-            .requires("member"),
+            number("members")
+                .requires("member")
+                .help(lang.pick("第一次：一共几个成员", "first run: the number of members")),
         )
-        .arg(
-            number(
-                "threshold",
-                lang.pick(
-                    "第一次：开票要几个人，须超过一半",
-                    "first run: members needed (more than half)",
-                ),
-            )
-            .requires("member"),
-        )
+        .arg(number("threshold").requires("member").help(lang.pick(
+            "第一次：开票要几个人，须超过一半",
+            "first run: members needed (more than half)",
+        )))
         .arg(passphrase::argument(lang))
         .arg(vault::work_argument(lang))
 }

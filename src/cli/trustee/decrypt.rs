@@ -1,7 +1,7 @@
 //! `yepiao trustee decrypt`: makes this trustee's decryption shares, once enough trustees have
 //! signed the same statement.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use yepiao_election::json;
 use yepiao_election::log::closing::{Closing, ClosingSignature};
@@ -11,8 +11,8 @@ use yepiao_election::record::ToDecrypt;
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
 use super::{backup_warning, key_argument};
+use crate::cli::args::{list_paths, path_option, required_path};
 use crate::cli::files::NewFile;
-use crate::cli::files::{path_option, required_path};
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
@@ -28,25 +28,15 @@ pub(super) fn command(lang: Language) -> Command {
             "create your partial decryption once enough trustees have signed",
         ))
         .args(arguments(lang))
-        .arg(
-            path_option(
-                "signature",
-                "FILE",
-                lang.pick(
-                    "保管人的签名；可写多次；档案里有的不用写",
-                    "a trustee's signature (repeatable)",
-                ),
-            )
-            .action(ArgAction::Append),
-        )
+        .arg(path_option("signature", "FILE").action(ArgAction::Append).help(lang.pick(
+            "保管人的签名；可写多次；档案里有的不用写",
+            "a trustee's signature (repeatable)",
+        )))
         .arg(key_argument(lang))
         .arg(
-            path_option(
-                "out",
-                "FILE",
-                lang.pick("开票数据写到此文件", "write the partial decryption here"),
-            )
-            .required(true),
+            path_option("out", "FILE")
+                .required(true)
+                .help(lang.pick("开票数据写到此文件", "write the partial decryption here")),
         )
         .arg(passphrase::argument(lang))
 }
@@ -109,7 +99,7 @@ fn closing(
 ) -> Result<Closing, CommandError> {
     let mut signatures: Vec<ClosingSignature> =
         request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
-    for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
+    for path in list_paths(matches, "signature") {
         let refused = |why: &str| CommandError(format!("{}: {why}", shown(path)));
         let bytes = crate::cli::files::as_utf8(vault::read_small(path, MAX_SIGNATURE_BYTES, lang)?);
         let signed: SignedStatement = json::from_canonical(bytes.trim_ascii_end())

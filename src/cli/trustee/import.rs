@@ -4,7 +4,7 @@ use yepiao_election::participants::custody::Custody;
 use zeroize::Zeroizing;
 
 use super::{key, key_argument, name_argument};
-use crate::cli::files::{optional_path, path_option, required_path};
+use crate::cli::args::{optional_path, path_option, required_path};
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
@@ -16,40 +16,33 @@ const MAX_KEY_BYTES: u64 = 1 << 16;
 const MAX_TRUSTEES_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
-    let single = |argument: Arg| argument.conflicts_with_all(["member-key", "dkey", "trustees"]);
+    let joint_options = ["member-key", "dkey", "trustees"];
     Command::new("import")
         .about(lang.pick(
             "收下 belenios-tool 做的钥匙，才能签名开票",
             "import a key created by belenios-tool",
         ))
         .arg(key_argument(lang))
-        .arg(single(path_option(
-            "privkey",
-            "FILE",
-            lang.pick("一人一把的私钥 .privkey", "an individual private key (.privkey)"),
-        )))
         .arg(
-            path_option(
-                "member-key",
-                "FILE",
-                lang.pick("共管钥匙成员的 .key", "your .key file for a joint key"),
-            )
-            .required_unless_present("privkey")
-            .requires_all(["dkey", "trustees"]),
+            path_option("privkey", "FILE")
+                .conflicts_with_all(joint_options)
+                .help(lang.pick("一人一把的私钥 .privkey", "an individual private key(.privkey)")),
         )
         .arg(
-            path_option("dkey", "FILE", lang.pick("同一成员的 .dkey", "the matching .dkey file"))
-                .requires("member-key"),
+            path_option("member-key", "FILE")
+                .required_unless_present("privkey")
+                .requires_all(["dkey", "trustees"])
+                .help(lang.pick("共管钥匙成员的 .key", "your .key file for a joint key")),
         )
         .arg(
-            path_option(
-                "trustees",
-                "FILE",
-                lang.pick("保管人名单，共管钥匙在其中", "the list of trustees with the joint key"),
-            )
-            .requires("member-key"),
+            path_option("dkey", "FILE")
+                .requires("member-key")
+                .help(lang.pick("同一成员的 .dkey", "the matching .dkey file")),
         )
-        .arg(single(name_argument(lang)))
+        .arg(path_option("trustees", "FILE").requires("member-key").help(
+            lang.pick("保管人名单，共管钥匙在其中", "the list of trustees with the joint key"),
+        ))
+        .arg(name_argument(lang).conflicts_with_all(joint_options))
         .arg(passphrase::argument(lang))
         .arg(vault::work_argument(lang))
 }

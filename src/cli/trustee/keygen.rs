@@ -5,8 +5,8 @@ use yepiao_election::participants::custody::Custody;
 use yepiao_election::trustees::Item;
 
 use super::{key, key_argument, name_argument};
+use crate::cli::args::{path_option, required_path};
 use crate::cli::files::NewFile;
-use crate::cli::files::{path_option, required_path};
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
@@ -20,12 +20,9 @@ pub(super) fn command(lang: Language) -> Command {
         ))
         .arg(key_argument(lang))
         .arg(
-            path_option(
-                "out",
-                "FILE",
-                lang.pick("公开的一半写到此文件", "write the public key here"),
-            )
-            .required(true),
+            path_option("out", "FILE")
+                .required(true)
+                .help(lang.pick("公开的一半写到此文件", "write the public key here")),
         )
         .arg(name_argument(lang))
         .arg(passphrase::argument(lang))

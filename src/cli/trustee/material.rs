@@ -1,9 +1,7 @@
 //! Checks the record before a trustee signs or decrypts anything: `check`, `sign` and `decrypt` all
 //! begin here.
 
-use std::path::PathBuf;
-
-use clap::{Arg, ArgAction, ArgMatches, value_parser};
+use clap::{Arg, ArgAction, ArgMatches};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
@@ -14,7 +12,7 @@ use yepiao_election::record::{
 };
 use yepiao_election::weight::{SquareMetres, Weight};
 
-use crate::cli::files::{path_option, required_path};
+use crate::cli::args::{list_paths, path_argument, path_option, required_path};
 use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
@@ -25,29 +23,23 @@ use crate::cli::{CommandError, Exit, vault};
 /// The size limit for a checkpoint, which allows for many cosigners.
 const MAX_CHECKPOINT_BYTES: u64 = 256 << 10;
 
+pub(in crate::cli) fn record_argument(lang: Language) -> Arg {
+    let help = lang.pick("完整档案 full-record.zip", "the full record, full-record.zip");
+    path_argument("record", "RECORD").required(true).help(help)
+}
+
 pub(super) fn arguments(lang: Language) -> [Arg; 3] {
     [
-        Arg::new("record")
-            .value_name("RECORD")
-            .required(true)
-            .value_parser(value_parser!(PathBuf))
-            .help(lang.pick("完整档案 full-record.zip", "the full record, full-record.zip")),
-        path_option(
-            "checkpoint",
-            "FILE",
+        record_argument(lang),
+        path_option("checkpoint", "FILE").action(ArgAction::Append).help(
             lang.pick("投票期间保存的防改码；可写多次", "a checkpoint you saved (repeatable)"),
-        )
-        .action(ArgAction::Append),
-        Arg::new("later")
-            .long("later")
-            .value_name("FILE")
-            .action(ArgAction::Append)
-            .requires("checkpoint")
-            .value_parser(value_parser!(PathBuf))
-            .help(lang.pick(
+        ),
+        path_option("later", "FILE").action(ArgAction::Append).requires("checkpoint").help(
+            lang.pick(
                 "防改码比档案新时：其后的公开记录；可写多次",
                 "log entries added later (repeatable)",
-            )),
+            ),
+        ),
     ]
 }
 
@@ -70,7 +62,7 @@ impl KnownLog {
     ) -> Result<Result<Self, LaterFault>, CommandError> {
         let mut since = Vec::new();
         let mut grown = false;
-        for path in matches.get_many::<PathBuf>("later").into_iter().flatten() {
+        for path in list_paths(matches, "later") {
             since
                 .extend(entries(path).map_err(|obstacle| CommandError(obstacle.line(path, lang)))?);
             grown = true;
@@ -199,7 +191,7 @@ impl Material {
         }
 
         let mut matching_checkpoints = 0_usize;
-        for file in matches.get_many::<PathBuf>("checkpoint").into_iter().flatten() {
+        for file in list_paths(matches, "checkpoint") {
             let bytes = vault::read_small(file, MAX_CHECKPOINT_BYTES, lang)?;
             let checked =
                 request.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {

@@ -12,7 +12,9 @@ mod keygen;
 mod material;
 mod sign;
 
-use crate::cli::files::path_option;
+pub(super) use material::record_argument;
+
+use crate::cli::args::{group, option, path_option};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -31,10 +33,8 @@ pub(super) fn command(lang: Language) -> Command {
          \x20 4. decrypt, once enough trustees have signed\n\
          Generate a new key for each poll. Never share your key file or passphrase.",
     );
-    Command::new("trustee")
+    group("trustee")
         .about(about)
-        .subcommand_required(true)
-        .arg_required_else_help(true)
         .after_help(order)
         .subcommand(keygen::command(lang))
         .subcommand(ceremony::command(lang))
@@ -58,19 +58,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
 /// The `--key` option.
 fn key_argument(lang: Language) -> Arg {
-    path_option(
-        "key",
-        "FILE",
-        lang.pick("自己的钥匙文件（用口令加密）", "your passphrase-protected key file"),
-    )
-    .required(true)
+    path_option("key", "FILE")
+        .required(true)
+        .help(lang.pick("自己的钥匙文件（用口令加密）", "your passphrase-protected key file"))
 }
 
 /// `--name`, which appears in the public list of trustees.
 fn name_argument(lang: Language) -> Arg {
-    Arg::new("name")
-        .long("name")
-        .value_name("TEXT")
+    option("name", "TEXT")
         .default_value("")
         .hide_default_value(true)
         .help(lang.pick("姓名，会公布", "the trustee's name, to be published"))

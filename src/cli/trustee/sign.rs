@@ -11,9 +11,9 @@ use yepiao_election::record::ToDecrypt;
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
 use super::{backup_warning, key_argument};
+use crate::cli::args::{flag, option, optional_text, path_option, required_path};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
-use crate::cli::files::{path_option, required_path};
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::{passphrase, vault};
@@ -25,26 +25,23 @@ pub(super) fn command(lang: Language) -> Command {
             "verify the record, lock your key to it, and sign it",
         ))
         .args(arguments(lang))
-        .arg(Arg::new("heard").long("heard").value_name("DIGITS").help(
+        .arg(option("heard", "DIGITS").help(
             lang.pick(
                 "另一位保管人在电话里念的数字",
                 "digits another trustee read out by telephone",
             ),
         ))
-        .arg(
-            Arg::new("not-compared")
-                .long("not-compared")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("heard")
-                .help(lang.pick(
-                    "没有与任何人核对就签名（危险）",
-                    "sign without comparing digits (dangerous)",
-                )),
-        )
+        .arg(flag("not-compared").conflicts_with("heard").help(
+            lang.pick(
+                "没有与任何人核对就签名（危险）",
+                "sign without comparing digits (dangerous)",
+            ),
+        ))
         .arg(key_argument(lang))
         .arg(
-            path_option("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
-                .required(true),
+            path_option("out", "FILE")
+                .required(true)
+                .help(lang.pick("签名写到此文件", "write the signature here")),
         )
         .arg(passphrase::argument(lang))
 }
@@ -137,12 +134,7 @@ fn compare_digits(
         "请输入另一位保管人在电话里念的数字: ",
         "Enter the digits that another trustee reads out: ",
     );
-    match confirm_value(
-        matches.get_one::<String>("heard").map(String::as_str),
-        prompt,
-        describe_mismatch,
-        lang,
-    )? {
+    match confirm_value(optional_text(matches, "heard"), prompt, describe_mismatch, lang)? {
         Confirmation::Right => Ok(None),
         Confirmation::Wrong => Ok(Some(Exit::Invalid)),
         Confirmation::Nothing => Err(CommandError(

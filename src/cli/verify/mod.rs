@@ -30,10 +30,9 @@ mod subject;
 mod totals;
 
 use std::io::{self, BufReader, IsTerminal as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use against::{Against, ComparisonError};
-use clap::value_parser;
 pub(super) use human::{BAD, GOOD, check, paint};
 use input::ErrorTracker;
 pub(super) use input::{FileError, Input};
@@ -47,7 +46,9 @@ use yepiao_election::audit::{Report, audit};
 
 use super::files::as_link;
 use super::vault::ensure_absent;
-use crate::cli::files::optional_path;
+use crate::cli::args::{
+    flag, list_paths, optional_path, path_argument, path_option, required_path,
+};
 use crate::cli::prelude::*;
 
 /// The format of the report on standard output.
@@ -72,7 +73,7 @@ impl Style {
 }
 
 pub(super) fn command(lang: Language) -> Command {
-    let file = |id: &'static str| Arg::new(id).value_parser(value_parser!(PathBuf));
+    let file = lang.pick("文件", "FILE");
     let about = lang.pick(
         "检查选举档案（record.zip）、.bel 或证据文件（evidence.zip）",
         "verify a record.zip, an evidence.zip or a .bel archive",
@@ -94,73 +95,47 @@ pub(super) fn command(lang: Language) -> Command {
     );
     Command::new("verify")
         .about(about)
-        .arg(file("file").value_name(lang.pick("文件", "FILE")).required(true).help(lang.pick(
+        .arg(path_argument("file", file).required(true).help(lang.pick(
             "record.zip、evidence.zip、.bel、解压后的文件夹或公开页的网址",
             "record.zip, evidence.zip, a .bel, an unpacked folder or a poll's URL",
         )))
-        .arg(file("against").long("against").value_name(lang.pick("旧文件", "OLDER")).help(
+        .arg(path_option("against", lang.pick("旧文件", "OLDER")).help(lang.pick(
+            "您以前保存的旧文件：证明它原样是这份文件的开头",
+            "check that this file extends an older copy",
+        )))
+        .arg(path_option("checkpoint", file).help(lang.pick(
+            "公告栏上或别人保存的防改码：证明公开记录没有改过",
+            "check the log against a saved checkpoint",
+        )))
+        .arg(path_option("later", file).action(ArgAction::Append).requires("checkpoint").help(
             lang.pick(
-                "您以前保存的旧文件：证明它原样是这份文件的开头",
-                "check that this file extends an older copy",
+                "防改码比档案新时：其后的公开记录；可写多次",
+                "log entries added later (repeatable)",
             ),
         ))
-        .arg(file("checkpoint").long("checkpoint").value_name(lang.pick("文件", "FILE")).help(
-            lang.pick(
-                "公告栏上或别人保存的防改码：证明公开记录没有改过",
-                "check the log against a saved checkpoint",
+        .arg(path_option("receipt", file).action(ArgAction::Append).help(lang.pick(
+            "您的回执：证明选票或答复在里面；可写多次",
+            "a receipt to look for; can be repeated",
+        )))
+        .arg(
+            path_option("extract", file).action(ArgAction::Append).help(
+                lang.pick("一户的参加证明；可写多次", "a flat's signed proof of participation"),
             ),
+        )
+        .arg(path_option("stamp", file).action(ArgAction::Append).help(
+            lang.pick("选举档案的时间戳（.tsr）；可写多次", "a time stamp (.tsr) for the record"),
         ))
-        .arg(
-            file("later")
-                .long("later")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .requires("checkpoint")
-                .help(lang.pick(
-                    "防改码比档案新时：其后的公开记录；可写多次",
-                    "log entries added later (repeatable)",
-                )),
-        )
-        .arg(
-            file("receipt")
-                .long("receipt")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .help(lang.pick(
-                    "您的回执：证明选票或答复在里面；可写多次",
-                    "a receipt to look for; can be repeated",
-                )),
-        )
-        .arg(
-            file("extract")
-                .long("extract")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .help(
-                    lang.pick("一户的参加证明；可写多次", "a flat's signed proof of participation"),
-                ),
-        )
-        .arg(
-            file("stamp")
-                .long("stamp")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .help(lang.pick(
-                    "选举档案的时间戳（.tsr）；可写多次",
-                    "a time stamp (.tsr) for the record",
-                )),
-        )
-        .arg(file("report").long("report").value_name(lang.pick("文件", "FILE")).help(
+        .arg(path_option("report", file).help(
             lang.pick("另存可以打印的核验报告（.html）", "also write a report to print (.html)"),
         ))
-        .arg(Arg::new("exact").long("exact").action(ArgAction::SetTrue).help(lang.pick(
+        .arg(flag("exact").help(lang.pick(
             "列出完整档案里的精确面积；不得张贴",
             "show a full record's exact areas; do not post them",
         )))
-        .arg(Arg::new("verbose").long("verbose").action(ArgAction::SetTrue).help(
+        .arg(flag("verbose").help(
             lang.pick("在终端上也列出全部检查和数字", "print the full report, even on a terminal"),
         ))
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(
+        .arg(flag("json").help(
             lang.pick("给程序读的 JSON（格式见 --help）", "print JSON (see --help for the fields)"),
         ))
         .after_help(exits)
@@ -174,26 +149,16 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    // clap already requires this argument.
-    let Some(argument) = matches.get_one::<PathBuf>("file") else {
-        return Err(CommandError(String::new()));
-    };
+    let argument = required_path(matches, "file")?;
     let url = as_link(argument);
-    let path = url.map_or(argument.as_path(), |url| Path::new(link::without_fragment(url)));
+    let path = url.map_or(argument, |url| Path::new(link::without_fragment(url)));
     let older = optional_path(matches, "against");
     let style = Style::choose(matches);
     let as_json = style == Style::Json;
 
     let [checkpoint, sheet] = ["checkpoint", "report"].map(|name| optional_path(matches, name));
     let [mut receipts, later, stamps, extracts] =
-        ["receipt", "later", "stamp", "extract"].map(|name| {
-            matches
-                .get_many::<PathBuf>(name)
-                .into_iter()
-                .flatten()
-                .map(PathBuf::as_path)
-                .collect::<Vec<_>>()
-        });
+        ["receipt", "later", "stamp", "extract"].map(|name| list_paths(matches, name));
     // The link on a receipt names the poll and also carries the receipt.
     if url.is_some_and(|url| parse_saved_note(url.as_bytes()).is_ok()) {
         receipts.push(argument);

@@ -14,7 +14,6 @@ pub(super) mod session;
 use std::path::{Path, PathBuf};
 
 use chacha20::ChaCha20Rng;
-use clap::value_parser;
 use link::Link;
 use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
@@ -36,14 +35,10 @@ use super::client::Client;
 use super::files::{self, NewFile};
 use super::text::Chinese as _;
 use super::{random, vault};
-use crate::cli::files::optional_path;
+use crate::cli::args::{flag, option, optional_path, path_option};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
-    let file = |name: &'static str, zh, en| {
-        let parser = value_parser!(PathBuf);
-        Arg::new(name).long(name).value_name("FILE").value_parser(parser).help(lang.pick(zh, en))
-    };
     Command::new("vote")
         .about(lang.pick("用投票通知单上的链接投票", "vote using the link on a voting slip"))
         .long_about(lang.pick(
@@ -58,79 +53,47 @@ pub(super) fn command(lang: Language) -> Command {
              If you are interrupted, run it again with the same link. You will get your receipt \
              if the ballot was accepted, or can vote if it was not.",
         ))
-        .arg(
-            Arg::new("link")
-                .value_name("LINK")
-                .required(true)
-                .help(
-                    lang.pick(
-                        "通知单上的链接；- 为标准输入",
-                        "the slip's link; - for standard input"
-                    )
-                ),
-        )
-        .arg(file(
-            "choices",
+        .arg(Arg::new("link").value_name("LINK").required(true).help(
+            lang.pick("通知单上的链接；- 为标准输入", "the slip's link; - for standard input"),
+        ))
+        .arg(path_option("choices", "FILE").help(lang.pick(
             "写有选择的文件（格式同 ballot make）；默认逐题询问",
             "file with the choices, as for ballot make (default: prompt for each question)",
-        ))
-        .arg(file("receipt", "回执写到此文件", "write the receipt here"))
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
+        )))
+        .arg(
+            path_option("receipt", "FILE")
+                .help(lang.pick("回执写到此文件", "write the receipt here")),
+        )
+        .arg(flag("json").help(lang.pick(
             "把结果输出为一行 JSON；提问仍写到标准错误",
             "print the outcome as one line of JSON; prompts go to standard error",
         )))
-        .arg(Arg::new("lost-receipt").long("lost-receipt").action(ArgAction::SetTrue).help(lang.pick(
+        .arg(flag("lost-receipt").help(lang.pick(
             "不投票，只取回用这张通知单投过的选票的回执",
             "fetch the receipt for a ballot already cast with this slip, without voting",
         )))
-        .arg(
-            Arg::new("server")
-                .long("server")
-                .value_name("URL")
-                .help(
-                    lang.pick(
-                        "连接到此地址，而不是链接里的网址",
-                        "connect here instead of to the link's address"
-                    )
-                ),
-        )
-        .arg(
-            file(
-                "key-file",
+        .arg(option("server", "URL").help(lang.pick(
+            "连接到此地址，而不是链接里的网址",
+            "connect here instead of to the link's address",
+        )))
+        .arg(path_option("key-file", "FILE").conflicts_with_all(["witness", "official"]).help(
+            lang.pick(
                 "用已通过的业主登记的 key 确认身份，不用短信（文件权限 600）",
                 "use an approved registration's key instead of SMS (file mode 600)",
-            )
-            .conflicts_with_all(["witness", "official"]),
-        )
+            ),
+        ))
+        .arg(flag("witness").help(lang.pick(
+            "由工作人员看证件确认，不用短信",
+            "have a staff member check your ID instead of using SMS",
+        )))
         .arg(
-            Arg::new("witness")
-                .long("witness")
-                .action(ArgAction::SetTrue)
-                .help(
-                    lang.pick(
-                        "由工作人员看证件确认，不用短信",
-                        "have a staff member check your ID instead of using SMS"
-                    )
-                ),
+            flag("official").conflicts_with("witness").help(
+                lang.pick("用官方实名认证，不用短信", "use a real-name service instead of SMS"),
+            ),
         )
-        .arg(
-            Arg::new("official")
-                .long("official")
-                .conflicts_with("witness")
-                .action(ArgAction::SetTrue)
-                .help(
-                    lang.pick(
-                        "用官方实名认证，不用短信",
-                        "use a real-name service instead of SMS"
-                    )
-                ),
-        )
-        .arg(
-            Arg::new("compact")
-                .long("compact")
-                .action(ArgAction::SetTrue)
-                .help(lang.pick("不附加速核验的提示", "do not send the hints that speed up verification")),
-        )
+        .arg(flag("compact").help(
+            lang.pick("不附加速核验的提示", "do not send the hints that speed up verification"),
+        ))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {

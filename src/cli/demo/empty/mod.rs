@@ -6,7 +6,7 @@ mod shortcut;
 
 use std::sync::Arc;
 
-use clap::{Arg, ArgAction, ArgMatches};
+use clap::{Arg, ArgMatches};
 use shortcut::DemoShortcut;
 use yepiao_election::language::Language;
 use yepiao_server::Keys;
@@ -16,20 +16,17 @@ use super::host::address::Address;
 use super::host::folder::Folder;
 use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
 use super::script::staff::{self, HUGUANG, STAFF};
+use crate::cli::args::flag;
 use crate::cli::service::cors;
 use crate::cli::terminal::{print, print_error};
 use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn options(lang: Language) -> [Arg; 2] {
-    let empty = Arg::new("empty")
-        .long("empty")
-        .action(ArgAction::SetTrue)
-        .conflicts_with_all(["data", "until"])
-        .help(lang.pick(
-            "立即启动一个空的小区，用来试用 API；停止后不保留数据",
-            "start immediately with an empty community for trying the API; nothing is saved",
-        ));
-    [empty, cors::option(lang).requires("empty")]
+    let empty = flag("empty").conflicts_with_all(["data", "until"]).help(lang.pick(
+        "立即启动一个空的小区，用来试用 API；停止后不保留数据",
+        "start immediately with an empty community for trying the API; nothing is saved",
+    ));
+    [empty, cors::origins_arg(lang).requires("empty")]
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {

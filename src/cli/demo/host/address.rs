@@ -6,32 +6,28 @@ use clap::{Arg, ArgMatches, value_parser};
 use yepiao_election::language::Language;
 
 use crate::cli::CommandError;
+use crate::cli::args::option;
 use crate::cli::terminal::wrap_prose;
 
 const DEFAULT_PORT: u16 = 8080;
 
 pub(crate) fn port_argument(lang: Language) -> Arg {
-    Arg::new("port").long("port").value_name("N").value_parser(value_parser!(u16)).help(
+    option("port", "N").value_parser(value_parser!(u16)).help(
         lang.pick("端口，默认 8080；0 表示任选一个", "the port (default 8080); 0 picks a free one"),
     )
 }
 
 pub(crate) fn listen_argument(lang: Language) -> Arg {
-    Arg::new("listen")
-        .long("listen")
-        .value_name("IP:PORT")
-        .value_parser(value_parser!(SocketAddr))
-        .conflicts_with("port")
-        .help(lang.pick(
+    option("listen", "IP:PORT").value_parser(value_parser!(SocketAddr)).conflicts_with("port").help(
+        lang.pick(
             "让手机也能打开：填这台电脑在局域网里的地址，如 192.168.1.20:8080。同一网络里的任何人都能操纵演示",
             "let phones join at this computer's network address, such as 192.168.1.20:8080; anyone on that network can then control the demo",
-        ))
+        ),
+    )
 }
 
 pub(crate) fn public_url_argument(lang: Language) -> Arg {
-    Arg::new("public-url")
-        .long("public-url")
-        .value_name("URL")
+    option("public-url", "URL")
         .value_parser(move |text: &str| parse_origin(text).ok_or_else(|| describe_origin(lang)))
         .help(lang.pick(
             "链接和二维码里的网址，默认和监听的地址相同",

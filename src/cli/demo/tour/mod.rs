@@ -21,7 +21,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use access::Access;
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command, value_parser};
 use director::Director;
 use rand_core::Rng as _;
 use scratch::Scratch;
@@ -33,17 +33,15 @@ use yepiao_server::signals::OnHangUp;
 
 use super::host::address::{self, Address};
 use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
+use crate::cli::args::{flag, option};
 use crate::cli::terminal::{pad, print, wrap_prose};
 use crate::cli::{CommandError, Exit, random};
 
 pub(in crate::cli) fn command(lang: Language) -> Command {
-    let listen = Arg::new("listen")
-        .long("listen")
-        .value_name("IP:PORT")
-        .num_args(0..=1)
-        .value_parser(value_parser!(SocketAddr));
+    let listen =
+        option("listen", "IP:PORT").num_args(0..=1).value_parser(value_parser!(SocketAddr));
     // The laptop's menu uses this. The tour prints only its address, and ends with its input.
-    let attached = Arg::new("attached").long("attached").action(ArgAction::SetTrue).hide(true);
+    let attached = flag("attached").hide(true);
 
     Command::new("tour")
         .about(lang.pick(

@@ -22,7 +22,7 @@ mod tour;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_platform as platform;
 use yepiao_server::StartFault;
@@ -31,39 +31,32 @@ use self::data_folder::DataFolder;
 use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
+use crate::cli::args::{flag, option, path_option};
 use crate::cli::service::describe_start_fault;
 use crate::cli::{CommandError, Exit, version};
 
 pub(super) fn command(lang: Language) -> Command {
-    let folder = |name: &'static str| {
-        Arg::new(name).long(name).value_name("FOLDER").value_parser(value_parser!(PathBuf))
-    };
-
     Command::new("desktop")
         .about(lang.pick(
             "只在这台电脑上用，带备份菜单；和在 Windows 上双击一样",
             "run on this computer only, with a menu for backups",
         ))
-        .arg(folder("folder").help(lang.pick(
+        .arg(path_option("folder", "FOLDER").help(lang.pick(
             "数据放在哪里；不写就放在当前用户自己的文件夹里",
             "where to keep the data (default: your application data folder)",
         )))
         .arg(
-            Arg::new("port")
-                .long("port")
-                .value_name("N")
+            option("port", "N")
                 .default_value("18278")
                 .value_parser(value_parser!(u16))
                 .help(lang.pick("端口；被占用就另选一个", "the port to use if it is free")),
         )
-        .arg(folder("drives").help(lang.pick(
+        .arg(path_option("drives", "FOLDER").help(lang.pick(
             "把这里的每个子文件夹当作一个 U 盘，例如 /Volumes；Windows 上不用写",
             "the folder in which USB sticks appear, such as /Volumes; not needed on Windows",
         )))
         .arg(
-            Arg::new("no-browser")
-                .long("no-browser")
-                .action(ArgAction::SetTrue)
+            flag("no-browser")
                 .help(lang.pick("只显示网址，不打开浏览器", "print links without opening them")),
         )
 }

@@ -12,7 +12,6 @@ mod words;
 
 use std::path::{Path, PathBuf};
 
-use clap::value_parser;
 use rand_core::Rng as _;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_server::BackupFolder;
@@ -26,29 +25,25 @@ pub(super) use self::startup::check_startup;
 pub(in crate::cli) use self::words::{describe_contents, describe_undone_changes};
 use super::backup::{describe_store_error, read_clock};
 use super::{describe_start_fault, options, rotate};
+use crate::cli::args::{flag, path_argument};
 use crate::cli::files::folder_of;
 use crate::cli::prelude::*;
 use crate::cli::random;
 
 pub(super) fn command(lang: Language) -> Command {
-    let flag =
-        |name: &'static str| Arg::new(name).long(name).action(ArgAction::SetTrue).requires("file");
-
     options::with_database(Command::new("restore"), lang)
         .about(lang.pick("从备份恢复数据库", "restore the database from a backup"))
-        .arg(Arg::new("file").value_name("FILE").value_parser(value_parser!(PathBuf)).help(
-            lang.pick(
-                "备份文件；写文件夹就用里面最新的备份。PostgreSQL 已经用别的办法恢复的，不用写",
-                "a backup, or a folder to take the newest one from. Omit it if you have recovered \
-                 PostgreSQL in another way",
-            ),
-        ))
-        .arg(flag("replace").help(lang.pick(
+        .arg(path_argument("file", "FILE").help(lang.pick(
+            "备份文件；写文件夹就用里面最新的备份。PostgreSQL 已经用别的办法恢复的，不用写",
+            "a backup, or a folder to take the newest one from. Omit it if you have recovered \
+             PostgreSQL in another way",
+        )))
+        .arg(flag("replace").requires("file").help(lang.pick(
             "数据库里已经有资料也恢复；原来的会另存一份",
             "replace a database that has data, after saving a copy of it",
         )))
         .arg(
-            flag("dry-run").help(
+            flag("dry-run").requires("file").help(
                 lang.pick("只显示备份里有什么，不恢复", "only show what the backup contains"),
             ),
         )

@@ -16,113 +16,84 @@ mod sms;
 mod typed;
 
 use std::io::IsTerminal as _;
-use std::path::PathBuf;
 
-use clap::value_parser;
 use dialogue::Dialogue;
 use machine::Machine;
 
-use crate::cli::files::optional_path;
+use crate::cli::args::{flag, option, optional_path, path_option};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
-    let answer = |name: &'static str, value: &'static str, zh, en| {
-        Arg::new(name).long(name).value_name(value).help(lang.pick(zh, en))
-    };
     Command::new("setup")
         .about(lang.pick(
             "回答几个问题，把这台服务器设置好",
             "set up this server by answering a few questions",
         ))
-        .arg(Arg::new("yes").long("yes").action(ArgAction::SetTrue).help(lang.pick(
+        .arg(flag("yes").help(lang.pick(
             "不提问：用下面的选项，没有给的照旧",
             "do not prompt; apply the options below and keep all other settings",
         )))
         .args([
-            answer(
-                "domain",
-                "NAME[:PORT]",
-                "域名，例如 vote.example.cn",
-                "the domain, such as vote.example.cn",
+            option("domain", "NAME[:PORT]").help(
+                lang.pick("域名，例如 vote.example.cn", "the domain, such as vote.example.cn"),
             ),
-            answer(
-                "https",
-                "auto|files|proxy",
+            option("https", "auto|files|proxy").help(lang.pick(
                 "证书：自动申请、用证书文件、自己配置反向代理",
                 "how to get the TLS certificate: automatically, from files, or through your own \
                  proxy",
+            )),
+            option("certificate", "FILE").help(
+                lang.pick("证书文件（PEM，含中间证书）", "the full TLS certificate chain (PEM)"),
             ),
-            answer(
-                "certificate",
-                "FILE",
-                "证书文件（PEM，含中间证书）",
-                "the full TLS certificate chain (PEM)",
+            option("certificate-key", "FILE")
+                .help(lang.pick("证书的私钥文件（PEM）", "the certificate's private key (PEM)")),
+            option("operator", "TEXT").help(lang.pick("运营单位", "who runs the service")),
+            option("operator-contact", "TEXT").help(
+                lang.pick("运营单位的联系方式", "the operator's contact details, shown to owners"),
             ),
-            answer(
-                "certificate-key",
-                "FILE",
-                "证书的私钥文件（PEM）",
-                "the certificate's private key (PEM)",
-            ),
-            answer("operator", "TEXT", "运营单位", "who runs the service"),
-            answer(
-                "operator-contact",
-                "TEXT",
-                "运营单位的联系方式",
-                "the operator's contact details, shown to owners",
-            ),
-            answer("icp", "TEXT", "ICP 备案号", "the ICP number"),
-            answer("police-number", "TEXT", "公安备案号", "the police filing number"),
-            answer(
-                "sms-provider",
-                "NAME",
+            option("icp", "TEXT").help(lang.pick("ICP 备案号", "the ICP number")),
+            option("police-number", "TEXT")
+                .help(lang.pick("公安备案号", "the police filing number")),
+            option("sms-provider", "NAME").help(lang.pick(
                 "aliyun、aliyun-verify、tencent、webhook，或 later（以后再说）",
                 "aliyun, aliyun-verify, tencent, webhook, or later",
-            ),
-            answer(
-                "sms-keys-file",
-                "FILE",
+            )),
+            option("sms-keys-file", "FILE").help(lang.pick(
                 "短信公司的密钥：第一行 ID，第二行 Secret；- 为标准输入",
                 "a file with the provider's key ID on line 1 and secret on line 2; - for \
                  standard input",
-            ),
-            answer("sms-signature", "TEXT", "短信签名", "the SMS signature (sender name)"),
-            answer(
-                "sms-templates",
-                "4|4-no-link",
+            )),
+            option("sms-signature", "TEXT")
+                .help(lang.pick("短信签名", "the SMS signature (sender name)")),
+            option("sms-templates", "4|4-no-link").help(lang.pick(
                 "用第几套短信模板；新设置的是 4-no-link",
                 "the SMS template set (4-no-link for new installations)",
+            )),
+            option("sms-template-ids", "NAME=ID,…")
+                .help(lang.pick("短信公司给每个模板的编号", "the provider's ID for each template")),
+            option("sms-app-id", "ID")
+                .help(lang.pick("腾讯云短信的 SDKAppID", "Tencent's SDKAppID")),
+            option("sms-region", "REGION").help(lang.pick("腾讯云的地域", "Tencent's region")),
+            option("sms-url", "URL")
+                .help(lang.pick("自己的短信网关的地址", "the URL of your own SMS gateway")),
+            option("sms-endpoint", "URL").help(
+                lang.pick(
+                    "不用短信公司默认的地址，改用这个",
+                    "override the provider's API endpoint",
+                ),
             ),
-            answer(
-                "sms-template-ids",
-                "NAME=ID,…",
-                "短信公司给每个模板的编号",
-                "the provider's ID for each template",
+            option("backup-dir", "FOLDER").help(lang.pick("备份文件夹", "the backup folder")),
+            option("alert-url", "URL").help(
+                lang.pick(
+                    "出了问题通知到哪个群：群机器人的网址",
+                    "the chat webhook URL for alerts",
+                ),
             ),
-            answer("sms-app-id", "ID", "腾讯云短信的 SDKAppID", "Tencent's SDKAppID"),
-            answer("sms-region", "REGION", "腾讯云的地域", "Tencent's region"),
-            answer("sms-url", "URL", "自己的短信网关的地址", "the URL of your own SMS gateway"),
-            answer(
-                "sms-endpoint",
-                "URL",
-                "不用短信公司默认的地址，改用这个",
-                "override the provider's API endpoint",
-            ),
-            answer("backup-dir", "FOLDER", "备份文件夹", "the backup folder"),
-            answer(
-                "alert-url",
-                "URL",
-                "出了问题通知到哪个群：群机器人的网址",
-                "the chat webhook URL for alerts",
-            ),
-            answer(
-                "root",
-                "FOLDER",
+            path_option("root", "FOLDER").help(lang.pick(
                 "试一试：把文件都写在这个文件夹下面，不启动服务，不查域名和短信账户",
                 "dry run: write all files under this folder, start nothing, and skip the domain \
                  and SMS checks",
-            )
-            .value_parser(value_parser!(PathBuf)),
+            )),
         ])
 }
 
