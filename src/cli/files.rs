@@ -20,7 +20,7 @@ pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError>
     } else {
         std::fs::read(path)
     };
-    bytes.map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))
+    bytes.map_err(|error| cannot_read(path, &error, lang))
 }
 
 /// Converts text from any encoding that Notepad uses on Chinese Windows to UTF-8 without a byte
@@ -39,20 +39,15 @@ pub(super) fn read_text(
     lang: Language,
 ) -> Result<zeroize::Zeroizing<String>, CommandError> {
     let bytes = as_utf8(read(path, lang)?);
-    let text = std::str::from_utf8(&bytes).map_err(|_| {
-        CommandError(format!(
-            "{}: {}",
-            shown(path),
-            lang.pick("不是 UTF-8 文本", "is not UTF-8 text")
-        ))
-    })?;
+    let text = std::str::from_utf8(&bytes)
+        .map_err(|_| CommandError::at(path, lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))?;
     Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
 }
 
 /// Fails with advice if other users of the machine can read or change a file.
 pub(super) fn check_private(path: &Path, lang: Language) -> Result<(), CommandError> {
-    let is_shared = private::others_have_access(path)
-        .map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
+    let is_shared =
+        private::others_have_access(path).map_err(|error| cannot_read(path, &error, lang))?;
     if !is_shared {
         return Ok(());
     }
@@ -87,16 +82,11 @@ impl<'p> NewFile<'p> {
     /// Fails if the file already exists.
     pub(super) fn create(path: &'p Path, lang: Language) -> Result<Self, CommandError> {
         if path.try_exists().unwrap_or(false) {
-            let what = lang.pick(
-                "已经存在；请换一个名字或文件夹",
-                "is already there; choose another name or folder",
-            );
-            return Err(CommandError(format!("{}: {what}", shown(path))));
+            return Err(already_exists(path, lang));
         }
 
-        let file = shared_temp_file_in(folder_of(path)).map_err(|error| {
-            fault(path, lang.pick("不能写入", "cannot be written"), &error, lang)
-        })?;
+        let file = shared_temp_file_in(folder_of(path))
+            .map_err(|error| cannot_write(path, &error, lang))?;
         Ok(Self { path, file, lang })
     }
 
@@ -107,10 +97,7 @@ impl<'p> NewFile<'p> {
         lang: Language,
     ) -> Result<Self, CommandError> {
         let mut file = Self::create(path, lang)?;
-        let written = file.writer().write_all(bytes);
-        written.map_err(|error| {
-            fault(path, lang.pick("不能写入", "cannot be written"), &error, lang)
-        })?;
+        file.writer().write_all(bytes).map_err(|error| cannot_write(path, &error, lang))?;
         Ok(file)
     }
 
@@ -128,8 +115,22 @@ impl<'p> NewFile<'p> {
     pub(super) fn finish(self) -> Result<(), CommandError> {
         let Self { path, file, lang } = self;
         let done = file.as_file().sync_all().and_then(|()| persist_new(file, path));
-        done.map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+        done.map_err(|error| cannot_write(path, &error, lang))
     }
+}
+
+pub(super) fn cannot_read(path: &Path, error: &io::Error, lang: Language) -> CommandError {
+    fault(path, lang.pick("不能读取", "cannot be read"), error, lang)
+}
+
+pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> CommandError {
+    fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
+}
+
+pub(super) fn already_exists(path: &Path, lang: Language) -> CommandError {
+    let what = lang
+        .pick("已经存在；请换一个名字或文件夹", "is already there; choose another name or folder");
+    CommandError::at(path, what)
 }
 
 /// Formats an I/O error with the path, the failed operation and the cause.

@@ -40,6 +40,8 @@ mod version;
 mod vote;
 
 use std::ffi::OsString;
+use std::fmt::Display;
+use std::path::Path;
 use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -68,6 +70,17 @@ pub(crate) enum Exit {
 /// trailing newline.
 pub(crate) struct CommandError(pub(crate) String);
 
+impl CommandError {
+    fn new(message: &str) -> Self {
+        Self(message.to_owned())
+    }
+
+    /// An error that begins with the name of the file or folder.
+    fn at(path: &Path, message: impl Display) -> Self {
+        Self(format!("{}: {message}", terminal::shown(path)))
+    }
+}
+
 /// Runs the program with its arguments, the first of which is its name.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let mut arguments: Vec<OsString> = arguments.into_iter().collect();
@@ -77,12 +90,12 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     }
 
     let lang = language(&arguments);
-    let matches = match command(lang).try_get_matches_from(&arguments) {
-        Ok(matches) => matches,
-        Err(error) => return explain(&error, &arguments, lang),
+    let outcome = match command(lang).try_get_matches_from(&arguments) {
+        Ok(matches) => run(&matches, lang),
+        Err(error) => explain(&error, &arguments, lang),
     };
 
-    match run(&matches, lang) {
+    match outcome {
         Ok(Exit::Good) => ExitCode::SUCCESS,
         Ok(Exit::Invalid) => ExitCode::from(1),
         Ok(Exit::Incomplete) => ExitCode::from(3),
@@ -100,8 +113,12 @@ pub fn main_with_commit(arguments: impl IntoIterator<Item = OsString>, commit: &
     main(arguments)
 }
 
-/// Prints the help, version or usage error that clap returned.
-fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitCode {
+/// Prints the help or version that clap returned, or fails with its usage error.
+fn explain(
+    error: &clap::Error,
+    arguments: &[OsString],
+    lang: Language,
+) -> Result<Exit, CommandError> {
     let rendered = error.render().to_string();
     let text = match (lang, error.kind()) {
         (Language::English, _) | (_, ErrorKind::DisplayVersion) => rendered,
@@ -113,16 +130,10 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitC
     };
 
     if error.use_stderr() {
-        terminal::print_error(text.trim_end());
-        return ExitCode::from(2);
+        return Err(CommandError::new(text.trim_end()));
     }
-    match terminal::print(&text, lang) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(CommandError(message)) => {
-            terminal::print_error(&message);
-            ExitCode::from(2)
-        }
-    }
+    terminal::print(&text, lang)?;
+    Ok(Exit::Good)
 }
 
 /// The full name of the subcommand in `arguments`, used to point the user to its help.
@@ -221,5 +232,9 @@ fn random(lang: Language) -> Result<ChaCha20Rng, CommandError> {
 /// Returns the current Unix time in seconds.
 fn unix_seconds(lang: Language) -> Result<u64, CommandError> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map(|time| time.as_secs());
-    now.map_err(|_| CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into()))
+    now.map_err(|_| clock_error(lang))
+}
+
+fn clock_error(lang: Language) -> CommandError {
+    CommandError::new(lang.pick("系统时间不对", "the system's clock is wrong"))
 }

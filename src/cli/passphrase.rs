@@ -74,13 +74,10 @@ pub(super) fn choose(
             let second =
                 prompt_hidden(lang.pick("请再输入一遍: ", "Repeat the passphrase: "), lang)?;
             if *first != *second {
-                return Err(CommandError(
-                    lang.pick(
-                        "两次输入的口令不一样；请重来",
-                        "the passphrases do not match; try again",
-                    )
-                    .into(),
-                ));
+                return Err(CommandError::new(lang.pick(
+                    "两次输入的口令不一样；请重来",
+                    "the passphrases do not match; try again",
+                )));
             }
             first
         }
@@ -92,7 +89,7 @@ pub(super) fn choose(
             "the passphrase is too short: use at least 8 characters, ideally four or five \
              unrelated words",
         );
-        return Err(CommandError(text.into()));
+        return Err(CommandError::new(text));
     }
     if is_trivial(&passphrase) {
         let text = lang.pick(
@@ -100,7 +97,7 @@ pub(super) fn choose(
             "the passphrase is too easy to guess: avoid birthdays, phone numbers and keyboard \
              patterns. Try four or five unrelated words",
         );
-        return Err(CommandError(text.into()));
+        return Err(CommandError::new(text));
     }
     Ok(passphrase)
 }

@@ -14,7 +14,7 @@ use yepiao_platform::files::{FileLock, has_links, persist_new, sync_folder};
 use yepiao_platform::private;
 use zeroize::Zeroizing;
 
-use super::files::{fault, folder_of};
+use super::files::{already_exists, cannot_read, cannot_write, fault, folder_of};
 use super::random;
 use super::text::Chinese as _;
 use crate::cli::args::option;
@@ -120,7 +120,7 @@ impl<'p> Vault<'p> {
         passphrase: Zeroizing<String>,
         lang: Language,
     ) -> Result<(Self, Zeroizing<Vec<u8>>), CommandError> {
-        let unusable = |text: &str| CommandError(format!("{}: {text}", shown(path)));
+        let unusable = |text: &str| CommandError::at(path, text);
 
         // Replacing a linked file would leave the old content under the other name, and that copy
         // of the key would not be locked to a statement.
@@ -192,7 +192,7 @@ fn write_encrypted(
 ) -> Result<NamedTempFile, CommandError> {
     let encrypted = age::encrypt(plaintext, passphrase, work, &mut random(lang)?);
     let encrypted =
-        encrypted.ok_or_else(|| CommandError(lang.pick("不能加密", "cannot encrypt").into()))?;
+        encrypted.ok_or_else(|| CommandError::new(lang.pick("不能加密", "cannot encrypt")))?;
 
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
     let mut file = private::portable_temp_file_in(folder_of(path)).map_err(to_error)?;
@@ -208,18 +208,14 @@ fn write_encrypted(
             "the file could not be read back after writing; check the disk, or try another \
              location",
         );
-        Err(CommandError(format!("{}: {text}", shown(path))))
+        Err(CommandError::at(path, text))
     }
 }
 
 /// Fails if the path already exists.
 pub(super) fn ensure_absent(path: &Path, lang: Language) -> Result<(), CommandError> {
     if fs::symlink_metadata(path).is_ok() {
-        let what = lang.pick(
-            "已经存在；请换一个名字或文件夹",
-            "is already there; choose another name or folder",
-        );
-        return Err(CommandError(format!("{}: {what}", shown(path))));
+        return Err(already_exists(path, lang));
     }
     Ok(())
 }
@@ -235,7 +231,7 @@ pub(super) fn read_secret(path: &Path, lang: Language) -> Result<Zeroizing<Strin
     let line = std::str::from_utf8(line).map(|line| line.trim_end_matches('\r'));
     line.map(|line| Zeroizing::new(line.to_owned())).map_err(|_| {
         let text = lang.pick("不是 UTF-8 文本", "is not UTF-8 text");
-        CommandError(format!("{}: {text}", shown(path)))
+        CommandError::at(path, text)
     })
 }
 
@@ -245,29 +241,24 @@ pub(super) fn read_small(
     max_bytes: u64,
     lang: Language,
 ) -> Result<Vec<u8>, CommandError> {
-    let to_error =
-        |error: &io::Error| fault(path, lang.pick("不能读取", "cannot be read"), error, lang);
+    let to_error = |error: io::Error| cannot_read(path, &error, lang);
     // Check the file type first, because opening a pipe would block.
-    let found = fs::metadata(path).map_err(|error| to_error(&error))?;
+    let found = fs::metadata(path).map_err(to_error)?;
     if !found.is_file() {
         let text = lang.pick("不是普通文件", "is not a regular file");
-        return Err(CommandError(format!("{}: {text}", shown(path))));
+        return Err(CommandError::at(path, text));
     }
 
     let mut bytes =
         Vec::with_capacity(usize::try_from(found.len().min(max_bytes)).unwrap_or_default());
     let read = File::open(path)
         .and_then(|file| file.take(max_bytes.saturating_add(1)).read_to_end(&mut bytes));
-    read.map_err(|error| to_error(&error))?;
+    read.map_err(to_error)?;
     if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > max_bytes {
         let text = lang.pick("文件太大", "is too large");
-        return Err(CommandError(format!("{}: {text}", shown(path))));
+        return Err(CommandError::at(path, text));
     }
     Ok(bytes)
-}
-
-fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> CommandError {
-    fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
 }
 
 #[cfg(test)]

@@ -61,38 +61,33 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let (election, credentials) = election(matches, lang)?;
     let credential_path = optional_path(matches, "credential").unwrap_or(Path::new("-"));
     let choices_path = optional_path(matches, "choices").unwrap_or(Path::new("-"));
-    let unusable = |path: &Path, fault: &str| CommandError(format!("{}: {fault}", shown(path)));
 
-    let credential =
-        PrivateCredential::parse(&files::read_text(credential_path, lang)?).map_err(|_| {
-            unusable(
-                credential_path,
-                lang.pick(
-                    "不是投票资格码：应为 5、6、5、6 位字母或数字，中间用 - 连接",
-                    "not a credential: expected groups of 5, 6, 5 and 6 letters or digits, separated by dashes",
-                ),
-            )
-        })?;
+    let credential = files::read_text(credential_path, lang)?;
+    let credential = PrivateCredential::parse(&credential).map_err(|_| {
+        let what = lang.pick(
+            "不是投票资格码：应为 5、6、5、6 位字母或数字，中间用 - 连接",
+            "not a credential: expected groups of 5, 6, 5 and 6 letters or digits, separated by dashes",
+        );
+        CommandError::at(credential_path, what)
+    })?;
     let secret = credential.secret(&election.parameters().uuid);
     let point = Point::generator_times(&secret);
     if credentials.is_some_and(|list| list.find(&point.encode()).is_none()) {
-        return Err(unusable(
-            credential_path,
-            lang.pick(
-                "这个资格码不在本次表决的名单上",
-                "the credential is not on this election's list",
-            ),
-        ));
+        let what = lang.pick(
+            "这个资格码不在本次表决的名单上",
+            "the credential is not on this election's list",
+        );
+        return Err(CommandError::at(credential_path, what));
     }
 
     let selections =
         read_choices(&files::read_text(choices_path, lang)?, &election.parameters().questions)
-            .ok_or_else(|| unusable(choices_path, lang.select(CHOICES_FORMAT)))?;
+            .ok_or_else(|| CommandError::at(choices_path, lang.select(CHOICES_FORMAT)))?;
 
     let mut rng = crate::cli::random(lang)?;
     let sealed = Sealer::new(&election)
         .seal(&point, &selections, Seed::random(&mut rng))
-        .map_err(|fault| unusable(choices_path, &fault.say(lang)))?;
+        .map_err(|fault| fault.in_file(choices_path, lang))?;
     let ballot = sealed.sign(&secret, &mut rng).and_then(|ballot| json::to_canonical(&ballot));
     let ballot = ballot.map_err(|fault| CommandError(fault.say(lang)))?;
 

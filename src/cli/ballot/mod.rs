@@ -49,7 +49,7 @@ fn election(
     lang: Language,
 ) -> Result<(Election, Option<CredentialList>), CommandError> {
     let path = optional_path(matches, "election").unwrap_or(Path::new("-"));
-    let unusable = |fault: &str| CommandError(format!("{}: {fault}", shown(path)));
+    let unusable = |fault: &str| CommandError::at(path, fault);
     let parse = |bytes: &[u8]| Election::parse(bytes).map_err(|fault| unusable(&fault.say(lang)));
     if path.as_os_str() == "-" {
         return Ok((parse(&files::read(path, lang)?)?, None));

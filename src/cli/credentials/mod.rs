@@ -7,7 +7,7 @@ use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
 use yepiao_platform::private::portable_temp_folder_in;
 
 use super::confirm::{Confirmation, confirm_value};
-use super::files::{as_argument, as_utf8, fault};
+use super::files::{as_argument, as_utf8, cannot_write, fault};
 use super::terminal::wrap_prose;
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
@@ -162,8 +162,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
     let list = required_path(matches, "voters")?;
     let folder = required_path(matches, "out")?;
     let bytes = as_utf8(vault::read_small(list, MAX_VOTERS_BYTES, lang)?);
-    let voters = Voters::parse(bytes.trim_ascii())
-        .map_err(|fault| CommandError(format!("{}: {}", shown(list), fault.say(lang))))?;
+    let voters = Voters::parse(bytes.trim_ascii()).map_err(|fault| fault.in_file(list, lang))?;
     vault::ensure_absent(folder, lang)?;
     if !confirm_against_notice(&voters.weborigin, &voters.uuid, matches, lang)? {
         return Ok(Exit::Invalid);
@@ -173,23 +172,20 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
     let points = folder.join(POINTS);
     let passphrase = passphrase::choose(matches, &private, lang)?;
     let credentials = PrivateList::make(&voters, &mut random(lang)?);
-    let say = |text: String| CommandError(text);
-    let text = credentials.to_json().map_err(|fault| say(fault.say(lang)))?;
+    let text = credentials.to_json().map_err(|fault| CommandError(fault.say(lang)))?;
 
     // Derive the public credentials from the serialised list, so that they match what will be read
     // from the file later.
-    let reloaded = PrivateList::parse(&text).map_err(|fault| say(fault.say(lang)))?;
+    let reloaded = PrivateList::parse(&text).map_err(|fault| CommandError(fault.say(lang)))?;
     let public = reloaded
         .points()
-        .map_err(|fault| say(fault.to_string()))?
+        .map_err(|fault| CommandError(fault.to_string()))?
         .to_bytes()
-        .map_err(|fault| say(fault.say(lang)))?;
+        .map_err(|fault| CommandError(fault.say(lang)))?;
 
     // Write both files to a temporary folder and rename it, so that they appear atomically.
     let parent = folder_of(folder);
-    let write_error = |error: std::io::Error| {
-        fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang)
-    };
+    let write_error = |error: std::io::Error| cannot_write(folder, &error, lang);
     let hidden = portable_temp_folder_in(parent, TEMP_PREFIX).map_err(write_error)?;
     let work = vault::work(matches, lang);
     NewVault::create(&hidden.path().join(PRIVATE), &text, &passphrase, work, lang)?.finish()?;
@@ -205,21 +201,25 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
     let private = shown(&private);
     let points = shown(&points);
     let text = match lang {
-        Language::Chinese => format!(
-            "做好了 {count} 个投票资格码，已读回核对。\n\
-             {points}：请交回系统，不要给别人：它说明哪张选票是谁的（打不开选票）。\n\
-             {private}：全部资格码，用口令加密，自己保管。谁打得开它，谁就能替所有人投票。\n\
-             要印通知单时运行：yepiao credentials slips --private {argument} --out 通知单.csv\n"
-        ),
-        Language::English => format!(
-            "Generated and verified {count} credentials.\n\
-             {points}: upload this to the service, and share it with nobody else. It links \
-             ballots to voters, but cannot decrypt them.\n\
-             {private}: keep this safe. It contains every credential, encrypted with your \
-             passphrase. Anyone who can open it can vote as any owner.\n\
-             To print the slips, run: yepiao credentials slips --private {argument} --out \
-             slips.csv\n"
-        ),
+        Language::Chinese => {
+            format!(
+                "做好了 {count} 个投票资格码，已读回核对。\n\
+                 {points}：请交回系统，不要给别人：它说明哪张选票是谁的（打不开选票）。\n\
+                 {private}：全部资格码，用口令加密，自己保管。谁打得开它，谁就能替所有人投票。\n\
+                 要印通知单时运行：yepiao credentials slips --private {argument} --out 通知单.csv\n"
+            )
+        }
+        Language::English => {
+            format!(
+                "Generated and verified {count} credentials.\n\
+                 {points}: upload this to the service, and share it with nobody else. It links \
+                 ballots to voters, but cannot decrypt them.\n\
+                 {private}: keep this safe. It contains every credential, encrypted with your \
+                 passphrase. Anyone who can open it can vote as any owner.\n\
+                 To print the slips, run: yepiao credentials slips --private {argument} --out \
+                 slips.csv\n"
+            )
+        }
     };
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
@@ -232,8 +232,7 @@ fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandErr
 
     let passphrase = passphrase::ask(matches, private, lang)?;
     let (_vault, plaintext) = Vault::open(private, passphrase, lang)?;
-    let list = PrivateList::parse(&plaintext)
-        .map_err(|fault| CommandError(format!("{}: {}", shown(private), fault.say(lang))))?;
+    let list = PrivateList::parse(&plaintext).map_err(|fault| fault.in_file(private, lang))?;
 
     if !confirm_against_notice(list.weborigin(), list.uuid(), matches, lang)? {
         return Ok(Exit::Invalid);

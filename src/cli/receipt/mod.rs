@@ -132,7 +132,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "请用 --poll 说明是哪次表决：公开页的网址，或 record.zip",
             "specify the poll with --poll: the URL of its public page, or record.zip",
         );
-        return Err(CommandError(advice.into()));
+        return Err(CommandError::new(advice));
     };
 
     let inputs = Inputs { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };

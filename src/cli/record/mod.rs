@@ -64,7 +64,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let old = required_path(matches, "record")?;
     let new = required_path(matches, "out")?;
-    let unusable = |text: &str| CommandError(format!("{}: {text}", shown(old)));
+    let unusable = |text: &str| CommandError::at(old, text);
     let (record, audited) = audited(old, lang)?;
     refuse_public_record(old, &audited, lang)?;
     let request = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
@@ -106,7 +106,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
 
     let mut out = files::NewFile::create(new, lang)?;
     let written = write(&record, request.format, &closing, &parts, out.file());
-    written.map_err(|why| CommandError(format!("{}: {}", shown(new), printable(&why, 300))))?;
+    written.map_err(|why| CommandError::at(new, printable(&why, 300)))?;
     out.finish()?;
 
     let signed = closing.signatures.len();
@@ -134,10 +134,10 @@ fn read_signatures(
         let signed: SignedStatement = read(path, MAX_SIGNATURE_BYTES, lang)?;
         if signed.statement != request.statement.to_string() {
             let text = lang.pick("签的是另一份声明", "this signature is for a different statement");
-            return Err(CommandError(format!("{}: {text}", shown(path))));
+            return Err(CommandError::at(path, text));
         }
         let checked = request.statement.verify(&request.trustees, &signed.signature);
-        checked.map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
+        checked.map_err(|fault| fault.in_file(path, lang))?;
         if all.iter().all(|known| known.owner != signed.signature.owner) {
             all.push(signed.signature);
         }
@@ -154,14 +154,13 @@ fn read_partial_decryptions(
     let mut parts: Vec<Contribution> = Vec::new();
     for path in list_paths(matches, "part") {
         let part: Contribution = read(path, MAX_DECRYPTION_BYTES, lang)?;
-        part.check(request)
-            .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
+        part.check(request).map_err(|fault| fault.in_file(path, lang))?;
         if parts.iter().any(|known| known.owner == part.owner) {
             let text = lang.pick(
                 "这位保管人的数据写了两次",
                 "this trustee's partial decryption was given twice",
             );
-            return Err(CommandError(format!("{}: {text}", shown(path))));
+            return Err(CommandError::at(path, text));
         }
         parts.push(part);
     }
@@ -175,8 +174,7 @@ fn read<T: serde::Serialize + serde::de::DeserializeOwned>(
     lang: Language,
 ) -> Result<T, CommandError> {
     let bytes = files::as_utf8(vault::read_small(path, max_bytes, lang)?);
-    json::from_canonical(bytes.trim_ascii_end())
-        .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))
+    json::from_canonical(bytes.trim_ascii_end()).map_err(|fault| fault.in_file(path, lang))
 }
 
 /// Copies the record's files in order, appending the new partial decryptions to the archives. Then

@@ -17,7 +17,7 @@ use super::{human, json};
 use crate::cli::args::{flag, option, path_argument, path_option};
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
-use crate::cli::{files, unix_seconds};
+use crate::cli::{clock_error, files, unix_seconds};
 
 /// China's UTC offset. The local date determines who is a minor.
 const UTC_OFFSET_HOURS: i8 = 8;
@@ -150,27 +150,21 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
                 print(&json::unusable(&en), lang)?;
             }
             let words = lang.select([zh, en]);
-            return Err(CommandError(format!("{}: {}", shown(path), printable(&words, 400))));
+            return Err(CommandError::at(path, printable(&words, 400)));
         }
     };
 
     // This should not fail, because the preview already excludes invalid rows.
-    let roll = match preview.build_roll() {
-        Ok(roll) => roll,
-        Err(faults) => {
-            let fault = faults.first().map_or_default(ToString::to_string);
-            return Err(CommandError(format!("{}: {fault}", shown(path))));
-        }
-    };
+    let roll = preview.build_roll().map_err(|faults| {
+        CommandError::at(path, faults.first().map_or_default(ToString::to_string))
+    })?;
 
-    print(
-        &if as_json {
-            json::report(&preview, &roll)
-        } else {
-            human::report(path, &preview, &roll, lang)
-        },
-        lang,
-    )?;
+    let report = if as_json {
+        json::report(&preview, &roll)
+    } else {
+        human::report(path, &preview, &roll, lang)
+    };
+    print(&report, lang)?;
     Ok(if preview.waiting.is_empty() { Exit::Good } else { Exit::Invalid })
 }
 
@@ -183,7 +177,7 @@ fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, CommandE
             let path = Path::new(named);
             RuleSet::parse(&files::read(path, lang)?).map_err(|faults| {
                 let fault = faults.first().map_or_default(ToString::to_string);
-                CommandError(format!("{}: {}", shown(path), printable(&fault, 300)))
+                CommandError::at(path, printable(&fault, 300))
             })?
         }
     };
@@ -203,9 +197,7 @@ fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>,
 }
 
 fn today(lang: Language) -> Result<jiff::civil::Date, CommandError> {
-    let clock_error =
-        || CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into());
-    let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error())?;
-    let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error())?;
+    let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error(lang))?;
+    let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error(lang))?;
     Ok(time.to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())
 }

@@ -18,7 +18,7 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = required_path(matches, "out")?;
-    let bytes = template().map_err(|fault| CommandError(format!("{}: {fault}", shown(path))))?;
+    let bytes = template().map_err(|fault| CommandError::at(path, fault))?;
     NewFile::with_content(path, &bytes, lang)?.finish()?;
     print(&format!("{}\n", shown(path)), lang)?;
     Ok(Exit::Good)

@@ -5,14 +5,12 @@ use std::path::PathBuf;
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::convening::log::RestoreVerdict;
-use yepiao_server::{Provider, Service};
-use yepiao_store::Timestamp;
+use yepiao_server::{Provider, Service, StartFault, describe_time};
 use yepiao_store::ids::{CommunityId, PollId};
 
-use super::backup::describe_store_error;
 use super::restore::{LostPolls, check_complete, describe_undone_changes};
-use super::{describe_start_fault, erase, options, second_factor, sms};
-use crate::cli::args::{choice_option, flag, group, option, path_argument};
+use super::{Explain as _, describe_start_fault, erase, options, second_factor, sms};
+use crate::cli::args::{choice_option, flag, group, option, optional_text, path_argument};
 use crate::cli::files;
 use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;
@@ -98,74 +96,63 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(Exit::Good) };
-    if name == "sms-templates" {
-        let (provider, set) = sms::parse_provider_and_set(matches, lang)?;
-        print(&format_templates(matches, provider, set, lang), lang)?;
-        return Ok(Exit::Good);
-    }
-    if name == "strip-pdf" {
-        return super::strip_pdf::run();
-    }
-    if name == "alert-test" {
-        return super::alerts::run_test(matches, lang);
-    }
-    if let Some(outcome) = second_factor::run(name, matches, lang) {
-        return outcome;
-    }
+    let open_service = || options::service(matches, lang);
 
-    // A partly restored database may have lost its logs, and would then have nothing to compare.
-    if name == "resume" {
-        check_complete(&mut options::connect(matches, lang)?, lang)?;
-    }
-
-    let service = options::service(matches, lang)?;
-    if name == "sms-test" {
-        return sms::run_test(service, matches, lang);
-    }
-    if name == "resume" {
-        return run_resume(&service, matches, lang);
-    }
-    if name == "erase-community" {
-        return erase::run(&service, matches, lang);
-    }
-    if name == "confirm-clock" {
-        let now = service.confirm_clock().map_err(|fault| describe_start_fault(&fault, lang))?;
-        print(&format!("{}: {now}\n", lang.pick("已确认时间", "clock confirmed")), lang)?;
-        return Ok(Exit::Good);
-    }
-    if name == "invite" && matches.get_flag("first") {
-        if let Some(link) =
-            service.invite_first_operator().map_err(|fault| describe_start_fault(&fault, lang))?
-        {
-            print(&format!("{}\n", *link), lang)?;
+    let message = match name {
+        "strip-pdf" => return super::strip_pdf::run(),
+        "alert-test" => return super::alerts::run_test(matches, lang),
+        "sms-test" => return sms::run_test(open_service()?, matches, lang),
+        "erase-community" => return erase::run(&open_service()?, matches, lang),
+        "resume" => return run_resume(matches, lang),
+        "reset-password" => return reset_password(open_service()?, matches, lang),
+        "invite" => invite(&open_service()?, matches).explain(lang)?,
+        "second-factor" => second_factor::switch(open_service()?, matches, lang)? + "\n",
+        "sign-in-code" => second_factor::make_code(&open_service()?, matches, lang)? + "\n",
+        "set-phone" => second_factor::set_phone(&open_service()?, matches, lang)? + "\n",
+        "remove-authenticator" => {
+            second_factor::remove_authenticator(&open_service()?, matches, lang)? + "\n"
         }
-        return Ok(Exit::Good);
-    }
-
-    let text =
-        |name: &str| matches.try_get_one::<String>(name).ok().flatten().map_or("", String::as_str);
-    let link = match name {
-        "invite" if text("role") == "operator" => service.invite_operator(),
-        "invite" => service.invite_into(&CommunityId::new(text("community")), text("role")),
-        "reset-password" => {
-            service.check_keys().and_then(|()| service.reset_password(text("login")))
+        "sms-templates" => {
+            let (provider, set) = sms::parse_provider_and_set(matches, lang)?;
+            format_templates(matches, provider, set, lang)
+        }
+        "confirm-clock" => {
+            let now = open_service()?.confirm_clock().explain(lang)?;
+            format!("{}: {now}\n", lang.pick("已确认时间", "clock confirmed"))
         }
         _ => {
-            let reencrypted_count =
-                service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
-            print(
-                &format!("{}: {reencrypted_count}\n", lang.pick("重新加密", "re-encrypted")),
-                lang,
-            )?;
-            return Ok(Exit::Good);
+            let count = open_service()?.reseal().explain(lang)?;
+            format!("{}: {count}\n", lang.pick("重新加密", "re-encrypted"))
         }
     };
 
-    let link = link.map_err(|fault| describe_start_fault(&fault, lang))?;
+    print(&message, lang)?;
+    Ok(Exit::Good)
+}
+
+/// Returns a line with the link, or nothing if `--first` finds an operator.
+fn invite(service: &Service, matches: &ArgMatches) -> Result<String, StartFault> {
+    let text = |name| optional_text(matches, name).unwrap_or_default();
+    let link = match text("role") {
+        _ if matches.get_flag("first") => service.invite_first_operator()?,
+        "operator" => Some(service.invite_operator()?),
+        role => Some(service.invite_into(&CommunityId::new(text("community")), role)?),
+    };
+
+    Ok(link.map_or_default(|link| format!("{}\n", *link)))
+}
+
+fn reset_password(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, CommandError> {
+    service.check_keys().explain(lang)?;
+    let login = optional_text(matches, "login").unwrap_or_default();
+    let link = service.reset_password(login).explain(lang)?;
+
     print(&format!("{}\n", *link), lang)?;
-    if name == "reset-password" {
-        second_factor::notify_of_reset_link(service, matches, lang);
-    }
+    second_factor::notify_of_reset_link(service, matches, lang);
     Ok(Exit::Good)
 }
 
@@ -215,12 +202,12 @@ fn format_templates(
 
 /// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes
 /// the logs that pass. Exits with a failure while any log still needs a checkpoint.
-fn run_resume(
-    service: &Service,
-    matches: &ArgMatches,
-    lang: Language,
-) -> Result<Exit, CommandError> {
-    service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
+fn run_resume(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+    // A partly restored database may have lost its logs, and would then have nothing to compare.
+    check_complete(&mut options::connect(matches, lang)?, lang)?;
+
+    let service = options::service(matches, lang)?;
+    service.check_keys().explain(lang)?;
 
     let accept_loss = matches.get_flag("accept-loss");
     let mut paths: Vec<PathBuf> =
@@ -229,8 +216,7 @@ fn run_resume(
     if let Some(folder) = options::backup_folder(matches) {
         saved_polls =
             folder.list_saved_polls().map_err(|error| cannot_read(folder.path(), &error, lang))?;
-        let waiting_polls =
-            service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
+        let waiting_polls = service.list_waiting_polls().explain(lang)?;
         // Keep a path whose existence cannot be checked, so that it causes an error instead of
         // counting as a missing checkpoint.
         paths.extend(
@@ -248,15 +234,13 @@ fn run_resume(
 
     let read_file = |path: &PathBuf| {
         let note = parse_saved_note(&files::read(path, lang)?);
-        note.map_err(|fault| {
-            CommandError(format!("{}: {}", shown(path), printable(&fault.to_string(), 200)))
-        })
+        note.map_err(|fault| CommandError::at(path, printable(&fault.to_string(), 200)))
     };
     let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, CommandError>>()?;
-    service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
+    service.record_proven_losses(&notes).explain(lang)?;
 
     let lost_polls = LostPolls::find(&mut options::connect(matches, lang)?, &saved_polls, &notes)
-        .map_err(|error| describe_store_error(error, lang))?;
+        .explain(lang)?;
 
     let mut answers = Vec::new();
     for (path, note) in paths.iter().zip(&notes).filter(|(_, note)| !lost_polls.includes(note)) {
@@ -276,25 +260,15 @@ fn run_resume(
     let mut errors = Vec::new();
     for (what, answer) in answers {
         match answer {
-            Ok((
-                poll,
-                Some(RestoreVerdict::Lost {
-                    entry_count: entries,
-                    last_entry_at: since,
-                    accepted: true,
-                }),
-            )) => {
-                messages.push(describe_accepted_loss(&poll, entries, since, lang));
-            }
-            Ok((
-                poll,
-                Some(RestoreVerdict::Lost {
-                    entry_count: entries,
-                    last_entry_at: since,
-                    accepted: false,
-                }),
-            )) => {
-                errors.push(describe_unaccepted_loss(&poll, entries, since, lang));
+            Ok((poll, Some(RestoreVerdict::Lost { entry_count, last_entry_at, accepted }))) => {
+                let since = last_entry_at
+                    .map_or(["投票开始", "voting began"].map(String::from), describe_time);
+                let since = lang.select(since);
+                if accepted {
+                    messages.push(describe_accepted_loss(&poll, entry_count, &since, lang));
+                } else {
+                    errors.push(describe_unaccepted_loss(&poll, entry_count, &since, lang));
+                }
             }
             Ok((poll, verdict)) => {
                 messages.push(describe_possible_loss(&poll, verdict.as_ref(), lang));
@@ -307,10 +281,7 @@ fn run_resume(
     messages.dedup();
     errors.dedup();
     let messages = messages.concat()
-        + &describe_undone_changes(
-            service.possible_loss_since().map_err(|fault| describe_start_fault(&fault, lang))?,
-            lang,
-        );
+        + &describe_undone_changes(service.possible_loss_since().explain(lang)?, lang);
     print(&(messages + &lost_polls.describe(lang)), lang)?;
 
     // Stop before the restore is marked as finished, so that the health checks keep failing.
@@ -324,8 +295,7 @@ fn run_resume(
         return Err(CommandError(errors.join("\n")));
     }
 
-    let waiting_polls =
-        service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
+    let waiting_polls = service.list_unconfirmed_logs().explain(lang)?;
     if !errors.is_empty() {
         return Err(CommandError(errors.join("\n")));
     }
@@ -371,56 +341,43 @@ fn describe_possible_loss(
     format!("{poll}: {what}{next_step}\n")
 }
 
-/// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
-fn format_last_entry_time(since: Option<Timestamp>, lang: Language) -> String {
-    let [zh, en] = since.map_or_else(
-        || ["投票开始", "voting began"].map(String::from),
-        yepiao_server::describe_time,
-    );
-    if lang == Language::Chinese { zh } else { en }
-}
-
 /// The message for a log that lacks entries and does not resume, with the operator's options.
-fn describe_unaccepted_loss(
-    poll: &PollId,
-    entries: u64,
-    since: Option<Timestamp>,
-    lang: Language,
-) -> String {
-    let since = format_last_entry_time(since, lang);
+fn describe_unaccepted_loss(poll: &PollId, entries: u64, since: &str, lang: Language) -> String {
     match lang {
-        Language::Chinese => format!(
-            "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。\
-             确实没有，就在命令后面加上 --accept-loss：公开记录会写明缺了什么，{since} \
-             以后投票的业主要再投一次"
-        ),
-        Language::English => format!(
-            "{poll}: the backup is older than the checkpoint and is missing {entries} entries \
-             written after {since}. Look for a newer backup first. If there is none, add \
-             --accept-loss: the public log will say what is missing, and anyone who voted after \
-             {since} has to vote again"
-        ),
+        Language::Chinese => {
+            format!(
+                "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。\
+                 确实没有，就在命令后面加上 --accept-loss：公开记录会写明缺了什么，{since} \
+                 以后投票的业主要再投一次"
+            )
+        }
+        Language::English => {
+            format!(
+                "{poll}: the backup is older than the checkpoint and is missing {entries} entries \
+                 written after {since}. Look for a newer backup first. If there is none, add \
+                 --accept-loss: the public log will say what is missing, and anyone who voted after \
+                 {since} has to vote again"
+            )
+        }
     }
 }
 
 /// The message for a log that resumes although entries are lost. It says who must vote again.
-fn describe_accepted_loss(
-    poll: &PollId,
-    entries: u64,
-    since: Option<Timestamp>,
-    lang: Language,
-) -> String {
-    let since = format_last_entry_time(since, lang);
+fn describe_accepted_loss(poll: &PollId, entries: u64, since: &str, lang: Language) -> String {
     match lang {
-        Language::Chinese => format!(
-            "{poll}: 缺 {entries} 条记录，公开记录已经写明，继续。请通知 {since} 以后投票的业主再投一次，或者用纸质选票；投票已经截止的，\
-             由组长决定：照常计票（档案会写明缺了什么），或者取消表决，重新发起\n"
-        ),
-        Language::English => format!(
-            "{poll}: resumed without {entries} entries, and the public log records the loss. Ask \
-             everybody who voted after {since} to vote again, or on paper. If voting has ended, \
-             the chair either counts the remaining ballots, with the loss noted in the record, \
-             or cancels the poll and starts a new one\n"
-        ),
+        Language::Chinese => {
+            format!(
+                "{poll}: 缺 {entries} 条记录，公开记录已经写明，继续。请通知 {since} 以后投票的业主再投一次，或者用纸质选票；投票已经截止的，\
+                 由组长决定：照常计票（档案会写明缺了什么），或者取消表决，重新发起\n"
+            )
+        }
+        Language::English => {
+            format!(
+                "{poll}: resumed without {entries} entries, and the public log records the loss. Ask \
+                 everybody who voted after {since} to vote again, or on paper. If voting has ended, \
+                 the chair either counts the remaining ballots, with the loss noted in the record, \
+                 or cancels the poll and starts a new one\n"
+            )
+        }
     }
 }

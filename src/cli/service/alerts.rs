@@ -22,27 +22,24 @@ pub(super) fn read_webhook(matches: &ArgMatches) -> Result<Option<AlertWebhook>,
         .transpose()
 }
 
-pub(super) fn describe_fault(words: &Text<String>, lang: Language) -> CommandError {
-    CommandError(lang.select(words.each_ref().map(String::as_str)).to_owned())
-}
-
 pub(super) fn test_command(lang: Language) -> Command {
     options::with_service(Command::new("alert-test"), lang)
         .about(lang.pick("给群机器人发一条测试消息", "send a test message to the alert webhook"))
 }
 
 pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let Some(webhook) = read_webhook(matches).map_err(|words| describe_fault(&words, lang))? else {
+    let to_error = |words| CommandError(lang.select(words));
+    let Some(webhook) = read_webhook(matches).map_err(to_error)? else {
         let advice = lang.pick(
             "还没有设置群机器人。请运行 sudo yepiao setup（或者设置 --alert-url）",
             "no alert webhook is configured. Run sudo yepiao setup (or set --alert-url)",
         );
-        return Err(CommandError(advice.into()));
+        return Err(CommandError::new(advice));
     };
 
     let text =
         format!("这是一条测试消息。以后 {} 出了问题，会发到这里。", options::public_url(matches));
-    webhook.post(&text).map_err(|words| describe_fault(&words, lang))?;
+    webhook.post(&text).map_err(to_error)?;
 
     print(lang.pick("已经发出，请到群里看看\n", "message sent; check the group chat\n"), lang)?;
     Ok(Exit::Good)

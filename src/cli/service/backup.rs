@@ -12,11 +12,11 @@ use yepiao_flows::upkeep::moving;
 use yepiao_platform::files::{persist_new, sync_folder};
 use yepiao_server::describe_space_shortage;
 use yepiao_store::base::identity;
-use yepiao_store::{self as store, BackupError, Connection, StoreError, TimeDelta, Timestamp};
+use yepiao_store::{self as store, BackupError, Connection, TimeDelta, Timestamp};
 
-use super::{describe_start_fault, options, rotate};
+use super::{Explain as _, options, rotate};
 use crate::cli::args::{flag, option, path_argument};
-use crate::cli::files::{fault, folder_of};
+use crate::cli::files::{cannot_read, cannot_write, fault, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::unix_seconds;
 
@@ -61,24 +61,12 @@ fn describe_backup_error(path: &Path, copy: &BackupError, lang: Language) -> Com
                 "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
                 "for PostgreSQL, use yepiao backup --rotate, or pg_dump --format=custom",
             );
-            return CommandError(format!("{}: {advice}", shown(path)));
+            return CommandError::at(path, advice);
         }
         BackupError::Damaged(_) => lang.pick("备份已损坏", "the backup is damaged"),
         BackupError::Store(_) => lang.pick("数据库不能用", "database"),
     };
     CommandError(format!("{}: {what}: {copy}", shown(path)))
-}
-
-pub(super) fn describe_store_error(error: StoreError, lang: Language) -> CommandError {
-    describe_start_fault(&error.into(), lang)
-}
-
-pub(super) fn cannot_read(path: &Path, error: &io::Error, lang: Language) -> CommandError {
-    fault(path, lang.pick("不能读取", "cannot be read"), error, lang)
-}
-
-pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> CommandError {
-    fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
 }
 
 /// The current time, rounded down to a second.
@@ -100,7 +88,7 @@ pub(super) fn read_system_clock(lang: Language) -> Result<Timestamp, CommandErro
 pub(super) fn connect(url: &str, lang: Language) -> Result<Connection, CommandError> {
     options::check_sqlite_url(url, true, lang)?;
 
-    Connection::open(url).map_err(|error| describe_store_error(error, lang))
+    Connection::open(url).explain(lang)
 }
 
 /// Deletes what interrupted backups and restores have left behind. Errors are ignored, because they
@@ -166,18 +154,12 @@ pub(super) fn verify_audit_log(
 ) -> Result<Vec<ChainStatus>, CommandError> {
     let chains =
         audit::verify(copy).map_err(|error| describe_backup_error(path, &error.into(), lang))?;
-    match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
-        None => Ok(chains),
-        Some((chain, why)) => {
-            let what = lang.pick("操作记录断了", "the audit log is broken");
-            Err(CommandError(format!(
-                "{}: {what}: {} {}: {why}",
-                shown(path),
-                chain.id,
-                chain.valid_entry_count
-            )))
-        }
-    }
+    let Some((chain, why)) = chains.iter().find_map(|chain| Some((chain, chain.fault?))) else {
+        return Ok(chains);
+    };
+
+    let what = lang.pick("操作记录断了", "the audit log is broken");
+    Err(CommandError::at(path, format!("{what}: {} {}: {why}", chain.id, chain.valid_entry_count)))
 }
 
 /// Copies a SQLite database to `file` and verifies the copy. `path` is the backup's final name, for

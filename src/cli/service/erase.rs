@@ -4,7 +4,7 @@ use yepiao_flows::upkeep::retention::community::EraseOutcome;
 use yepiao_server::Service;
 use yepiao_store::ids::CommunityId;
 
-use super::{describe_start_fault, options};
+use super::{Explain as _, options};
 use crate::cli::args::{option, optional_text};
 use crate::cli::prelude::*;
 
@@ -35,7 +35,7 @@ pub(super) fn run(
     let text = |name: &str| optional_text(matches, name);
     let outcome = service
         .erase_community(&CommunityId::new(text("community").unwrap_or_default()), text("confirm"))
-        .map_err(|fault| describe_start_fault(&fault, lang))?;
+        .explain(lang)?;
 
     let message = printable(&lang.select(describe_outcome(&outcome)), 1000);
     if !matches!(outcome, EraseOutcome::Erased { .. }) {

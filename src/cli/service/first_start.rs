@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use yepiao_platform::files::{lock_folder, sync_folder};
 use yepiao_store as store;
 
-use crate::cli::files::{fault, folder_of};
+use crate::cli::files::{cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::service::{options, secrets, serve};
 
@@ -44,22 +44,20 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
     };
 
     let folder = folder_of(&database);
-    let cannot_write = |error: std::io::Error| {
-        fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang)
-    };
-    let lock = lock_folder(folder).map_err(cannot_write)?;
+    let write_error = |error: std::io::Error| cannot_write(folder, &error, lang);
+    let lock = lock_folder(folder).map_err(write_error)?;
 
     // A journal without its database, or a link to an unmounted disk, also means that data exists.
-    options::check_sqlite_files(matches, false, lang)?;
+    options::check_sqlite_url(options::database(matches), false, lang)?;
     if database.symlink_metadata().is_ok() {
         return Ok(Some(lock));
     }
 
     if !secrets.exists() {
         check_outside_backups(folder, matches, lang)?;
-        secrets::write_private(&secrets, &secrets::generate(false, lang)?).map_err(cannot_write)?;
+        secrets::write_private(&secrets, &secrets::generate(false, lang)?).map_err(write_error)?;
         // Sync the folder first, so that a power cut cannot leave a database without its secrets.
-        sync_folder(folder).map_err(cannot_write)?;
+        sync_folder(folder).map_err(write_error)?;
         serve::tell_operator(&describe_new_secrets(&secrets, lang), matches);
     }
 
@@ -67,7 +65,7 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
     options::read_secrets(matches, lang)?;
 
     // SQLite keeps the file's permissions, and its journal gets them too.
-    secrets::write_private(&database, "").map_err(cannot_write)?;
+    secrets::write_private(&database, "").map_err(write_error)?;
     let heading = lang.pick("已新建数据库：", "Created a new database: ");
     serve::tell_operator(&format!("{heading}{}", shown(&database)), matches);
 
@@ -88,7 +86,7 @@ fn check_outside_backups(
             "密钥文件要放在数据库旁边，但不能在备份文件夹里。请给 --backup-dir 另选一个文件夹",
             "the secrets would be created inside the backup folder. Choose another --backup-dir",
         );
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     }
 
     Ok(())

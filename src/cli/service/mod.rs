@@ -91,13 +91,24 @@ pub(super) fn run(
     })
 }
 
+/// Turns an error of the service or its database into a message for the user.
+pub(super) trait Explain<T> {
+    fn explain(self, lang: Language) -> Result<T, CommandError>;
+}
+
+impl<T, E: Into<StartFault>> Explain<T> for Result<T, E> {
+    fn explain(self, lang: Language) -> Result<T, CommandError> {
+        self.map_err(|error| describe_start_fault(&error.into(), lang))
+    }
+}
+
 /// Converts a service error into a message: a topic in the user's language, followed by the
 /// original error text.
-pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> CommandError {
+fn describe_start_fault(fault: &StartFault, lang: Language) -> CommandError {
     let heading = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),
         StartFault::TestClock => lang.pick("测试时钟只能配合测试密钥", "test clock"),
-        StartFault::PublicUrl => return CommandError(lang.select(INVALID_PUBLIC_URL).into()),
+        StartFault::PublicUrl => return CommandError::new(lang.select(INVALID_PUBLIC_URL)),
         StartFault::Sms(_) => lang.pick("短信的设置不对", "messages"),
         StartFault::Identity(_) => lang.pick("实名认证的设置不对", "real-name service"),
         StartFault::Database(_) => lang.pick("数据库不能用", "database"),

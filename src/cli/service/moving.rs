@@ -4,7 +4,7 @@ use rand_core::Rng as _;
 use yepiao_flows::upkeep::moving::{self, MoveError, MoveOutcome};
 use yepiao_store::{self as store, Connection};
 
-use super::{describe_start_fault, options};
+use super::{Explain as _, options};
 use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::random;
@@ -32,12 +32,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "you can only move from SQLite to PostgreSQL: use --database sqlite:FILE and --to \
              postgres://…",
         );
-        return Err(CommandError(advice.into()));
+        return Err(CommandError::new(advice));
     }
 
     let mut source = options::connect(matches, lang)?;
-    let (mut target, _link) = Connection::open_with_timeout(to, None)
-        .map_err(|error| describe_start_fault(&error.into(), lang))?;
+    let (mut target, _link) = Connection::open_with_timeout(to, None).explain(lang)?;
 
     let mut id = [0; 16];
     random(lang)?.fill_bytes(&mut id);

@@ -12,10 +12,10 @@ use yepiao_server::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Tim
 use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
-use crate::cli::args::{choice_option, flag, option, optional_text, path_option};
+use crate::cli::args::{choice_option, flag, option, optional_path, optional_text, path_option};
 use crate::cli::files;
 use crate::cli::prelude::*;
-use crate::cli::service::{first_start, simulation};
+use crate::cli::service::{Explain as _, first_start, simulation};
 use crate::pages::PAGES;
 
 /// Adds the option `--database`.
@@ -209,7 +209,7 @@ pub(super) fn read_secrets(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Zeroizing<String>, CommandError> {
-    if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
+    if let Some(path) = optional_path(matches, "secrets-file") {
         files::check_private(path, lang)?;
         return files::read_text(path, lang);
     }
@@ -229,7 +229,7 @@ pub(super) fn read_secrets(
             "这是测试用的密钥。正式使用请换一个空文件夹；只是测试，请用 --secrets-file 指定它",
             "these are test secrets. Start in an empty folder, or pass them with --secrets-file",
         );
-        return Err(CommandError(format!("{}: {advice}", shown(&path))));
+        return Err(CommandError::at(&path, advice));
     }
 
     Ok(text)
@@ -241,7 +241,7 @@ fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> CommandErro
             "没有密钥：请用 --secrets-file 指定。如果是新的数据库，先运行 yepiao secrets --out secrets.toml",
             "no secrets: pass them with --secrets-file. For a new database, create them with yepiao secrets --out secrets.toml",
         );
-        return CommandError(advice.into());
+        return CommandError::new(advice);
     };
 
     let advice = if database.exists() {
@@ -255,7 +255,7 @@ fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> CommandErro
             "there is no database here, and no secrets. Run this in the same folder as yepiao serve, or use sudo yepiaoctl if you installed the package",
         )
     };
-    CommandError(format!("{}: {advice}", shown(&database)))
+    CommandError::at(&database, advice)
 }
 
 /// Reads the holiday file, if one is configured. An empty value counts as unset, because unused
@@ -350,7 +350,7 @@ pub(super) fn settings(
     public_url: &str,
     lang: Language,
 ) -> Result<Settings, CommandError> {
-    check_sqlite_files(matches, false, lang)?;
+    check_sqlite_url(database(matches), false, lang)?;
     Ok(Settings {
         database: database(matches).to_owned(),
         connections: get_number(matches, "connections"),
@@ -386,7 +386,7 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 /// Opens the service for an `admin` command.
 pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, CommandError> {
     let new_database = first_start::database_file(matches).filter(|path| !path.exists());
-    let service = open_service(matches, public_url(matches), lang)?;
+    let service = open_service(matches, settings(matches, public_url(matches), lang)?, lang)?;
 
     if let Some(path) = new_database {
         let heading =
@@ -401,19 +401,10 @@ pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, C
     if has_public_url(matches) {
         return Ok(service);
     }
-    service.with_saved_public_url().map_err(|fault| super::describe_start_fault(&fault, lang))
+    service.with_saved_public_url().explain(lang)
 }
 
-/// Opens the service that the options describe, with this public URL.
 pub(super) fn open_service(
-    matches: &ArgMatches,
-    public_url: &str,
-    lang: Language,
-) -> Result<Service, CommandError> {
-    open_with_settings(matches, settings(matches, public_url, lang)?, lang)
-}
-
-pub(super) fn open_with_settings(
     matches: &ArgMatches,
     settings: Settings,
     lang: Language,
@@ -421,7 +412,7 @@ pub(super) fn open_with_settings(
     let open_result =
         Service::open_simulated(settings, &simulation::read(matches), replication(matches), PAGES);
     Ok(open_result
-        .map_err(|fault| super::describe_start_fault(&fault, lang))?
+        .explain(lang)?
         .with_version(crate::cli::version::label())
         .with_budget_limits(super::budgets::read_limits(matches)))
 }
@@ -465,15 +456,6 @@ pub(super) fn has_public_url(matches: &ArgMatches) -> bool {
 
 /// Checks the SQLite files before they are opened. Fails if a journal has no database, or if
 /// `must_exist` is set and the database is missing.
-pub(super) fn check_sqlite_files(
-    matches: &ArgMatches,
-    must_exist: bool,
-    lang: Language,
-) -> Result<(), CommandError> {
-    check_sqlite_url(database(matches), must_exist, lang)
-}
-
-/// Like [`check_sqlite_files`], for a database URL.
 pub(super) fn check_sqlite_url(
     url: &str,
     must_exist: bool,
@@ -515,7 +497,7 @@ pub(super) fn connect_with_link(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<(Connection, Link), CommandError> {
-    check_sqlite_files(matches, true, lang)?;
+    check_sqlite_url(database(matches), true, lang)?;
     open_connection(matches, lang)
 }
 
@@ -523,16 +505,14 @@ fn open_connection(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<(Connection, Link), CommandError> {
-    Connection::open_with_timeout(database(matches), None)
-        .map_err(|error| super::describe_start_fault(&error.into(), lang))
+    Connection::open_with_timeout(database(matches), None).explain(lang)
 }
 
 /// Runs `yepiao migrate`.
 pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    check_sqlite_files(matches, false, lang)?;
+    check_sqlite_url(database(matches), false, lang)?;
     let (mut connection, _) = open_connection(matches, lang)?;
-    let applied_migrations = store::migrate(&mut connection)
-        .map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
+    let applied_migrations = store::migrate(&mut connection).explain(lang)?;
 
     let text = if applied_migrations.is_empty() {
         lang.pick("已经是最新版本\n", "nothing to do\n").to_owned()

@@ -26,7 +26,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         "this binary was built without the web app; rebuild it without YEPIAO_PAGES=none",
     );
     let pages = yepiao_server::offline_pages(PAGES, version::label())
-        .ok_or_else(|| CommandError(without.into()))?;
+        .ok_or_else(|| CommandError::new(without))?;
 
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         create_folder(folder, lang)?;

@@ -11,7 +11,7 @@ use yepiao_store::{self as store, Connection, DumpError, TimeDelta, Timestamp};
 
 use crate::cli::files::fault;
 use crate::cli::prelude::*;
-use crate::cli::service::{backup, options, restore};
+use crate::cli::service::{Explain as _, backup, options, restore};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
 
@@ -22,7 +22,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "there is no backup folder: set one with --backup-dir or YEPIAO_BACKUP_DIR. If you \
              used yepiao setup, run sudo yepiaoctl backup --rotate",
         );
-        return Err(CommandError(text.into()));
+        return Err(CommandError::new(text));
     };
 
     let keep = parse_keep_count(matches, lang)?;
@@ -81,16 +81,15 @@ fn check_database(
     folder: &BackupFolder,
     lang: Language,
 ) -> Result<Contents, CommandError> {
-    let store_error = |error| backup::describe_store_error(error, lang);
     restore::check_complete(connection, lang)?;
 
     // After `yepiao move`, the old database has the same ID as the new one, so its backups would be
     // mistaken for current ones.
-    if let Some(advice) = moving::find_startup_blocker(connection).map_err(store_error)? {
-        return Err(CommandError(lang.select(advice).into()));
+    if let Some(advice) = moving::find_startup_blocker(connection).explain(lang)? {
+        return Err(CommandError::new(lang.select(advice)));
     }
 
-    let contents = contents::read(connection).map_err(store_error)?;
+    let contents = contents::read(connection).explain(lang)?;
     claim_folder(folder, &contents, lang)?;
     Ok(contents)
 }
@@ -124,7 +123,7 @@ pub(super) fn claim_folder(
             "the backups here belong to another database. If that one was lost, restore it; to \
              start over, move these backups away first",
         );
-        return Err(CommandError(format!("{}: {what}", shown(folder.path()))));
+        return Err(CommandError::at(folder.path(), what));
     }
 
     if database.is_unused() { Ok(()) } else { folder.save_database_id(id).map_err(folder_error) }

@@ -7,7 +7,7 @@ use yepiao_flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
 use yepiao_server::{Service, SmsError};
 use yepiao_store::ids::AccountId;
 
-use super::{describe_start_fault, options, sms};
+use super::{Explain as _, options, sms};
 use crate::cli::prelude::*;
 
 pub(super) fn commands(lang: Language) -> [Command; 4] {
@@ -52,24 +52,6 @@ pub(super) fn login_argument(lang: Language) -> Arg {
     Arg::new("login").required(true).value_name("LOGIN").help(help)
 }
 
-/// Runs the command `name`. Returns `None` if it is none of these.
-pub(super) fn run(
-    name: &str,
-    matches: &ArgMatches,
-    lang: Language,
-) -> Option<Result<Exit, CommandError>> {
-    let job: fn(Service, &ArgMatches, Language) -> Result<String, CommandError> = match name {
-        "second-factor" => switch,
-        "sign-in-code" => make_code,
-        "set-phone" => set_phone,
-        "remove-authenticator" => remove_authenticator,
-        _ => return None,
-    };
-
-    let message = options::service(matches, lang).and_then(|service| job(service, matches, lang));
-    Some(message.and_then(|message| print(&format!("{message}\n"), lang)).map(|()| Exit::Good))
-}
-
 /// Notifies the account's owner by SMS that a reset link was issued. The link is valid even if the
 /// SMS cannot be sent.
 pub(super) fn notify_of_reset_link(service: Service, matches: &ArgMatches, lang: Language) {
@@ -86,18 +68,20 @@ fn find_account(
     lang: Language,
 ) -> Result<AccountId, CommandError> {
     let login = matches.get_one::<String>("login").map_or("", String::as_str);
-    service.find_account(login).map_err(|fault| describe_start_fault(&fault, lang))?.ok_or_else(
-        || {
-            let fault = lang.pick(
-                "没有这个登录名。登录名在工作台的“人员与设置”里",
-                "there is no such login. Logins are listed under Staff and settings in the staff console",
-            );
-            CommandError(format!("{}: {fault}", printable(login, 100)))
-        },
-    )
+    service.find_account(login).explain(lang)?.ok_or_else(|| {
+        let fault = lang.pick(
+            "没有这个登录名。登录名在工作台的“人员与设置”里",
+            "there is no such login. Logins are listed under Staff and settings in the staff console",
+        );
+        CommandError(format!("{}: {fault}", printable(login, 100)))
+    })
 }
 
-fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
+pub(super) fn switch(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<String, CommandError> {
     let turns_on = matches.get_one::<String>("state").map(|state| state == "on");
     // Disabling sign-in codes must work even if the SMS settings are broken.
     let service = if turns_on == Some(false) {
@@ -117,9 +101,7 @@ fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<Stri
         )));
     }
 
-    let readiness = service
-        .switch_second_factor(turns_on)
-        .map_err(|fault| describe_start_fault(&fault, lang))?;
+    let readiness = service.switch_second_factor(turns_on).explain(lang)?;
     Ok(describe_state(&readiness, obstacle, lang))
 }
 
@@ -163,45 +145,37 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
     lines.join("\n")
 }
 
-fn make_code(
-    service: Service,
+pub(super) fn make_code(
+    service: &Service,
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<String, CommandError> {
-    service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
-    let account = find_account(&service, matches, lang)?;
-    let code =
-        service.make_sign_in_code(&account).map_err(|fault| describe_start_fault(&fault, lang))?;
+    service.check_keys().explain(lang)?;
+    let account = find_account(service, matches, lang)?;
+    let code = service.make_sign_in_code(&account).explain(lang)?;
 
     let advice = lang.select([
-        format!(
-            "请先确认是本人，再把上面的验证码告诉对方。{OPERATOR_CODE_MINUTES} 分钟内有效，只能用一次，填在短信验证码的位置。"
-        ),
-        format!(
-            "Confirm the person's identity, then give them this code. They can use it once, \
-             within {OPERATOR_CODE_MINUTES} minutes, instead of the SMS code."
-        ),
+        format!("请先确认是本人，再把上面的验证码告诉对方。{OPERATOR_CODE_MINUTES} 分钟内有效，只能用一次，填在短信验证码的位置。"),
+        format!("Confirm the person's identity, then give them this code. They can use it once, \
+             within {OPERATOR_CODE_MINUTES} minutes, instead of the SMS code."),
     ]);
     Ok(format!("{}\n{advice}", code.as_str()))
 }
 
-fn set_phone(
-    service: Service,
+pub(super) fn set_phone(
+    service: &Service,
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<String, CommandError> {
-    service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
-    let account = find_account(&service, matches, lang)?;
+    service.check_keys().explain(lang)?;
+    let account = find_account(service, matches, lang)?;
     let phone = sms::read_phone(lang)?;
-    if !service
-        .replace_lost_phone(&account, phone.trim())
-        .map_err(|fault| describe_start_fault(&fault, lang))?
-    {
+    if !service.replace_lost_phone(&account, phone.trim()).explain(lang)? {
         let fault = lang.pick(
             "没有改：请输入 11 位的中国大陆手机号",
             "Nothing was changed: enter an 11-digit mainland China mobile number",
         );
-        return Err(CommandError(fault.into()));
+        return Err(CommandError::new(fault));
     }
 
     Ok(String::from(lang.pick(
@@ -211,18 +185,16 @@ fn set_phone(
     )))
 }
 
-fn remove_authenticator(
-    service: Service,
+pub(super) fn remove_authenticator(
+    service: &Service,
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<String, CommandError> {
-    let account = find_account(&service, matches, lang)?;
-    let was_removed = service
-        .remove_lost_authenticator(&account)
-        .map_err(|fault| describe_start_fault(&fault, lang))?;
+    let account = find_account(service, matches, lang)?;
+    let was_removed = service.remove_lost_authenticator(&account).explain(lang)?;
     if !was_removed {
         let fault = lang.pick("这个账号没有启用验证器", "This account has no authenticator app");
-        return Err(CommandError(fault.into()));
+        return Err(CommandError::new(fault));
     }
 
     Ok(String::from(lang.pick(

@@ -8,7 +8,7 @@ use yepiao_platform::private;
 use zeroize::Zeroizing;
 
 use crate::cli::args::{flag, path_option};
-use crate::cli::files::{fault, folder_of};
+use crate::cli::files::{cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::random;
 
@@ -43,8 +43,7 @@ pub(super) fn write_private(path: &Path, text: &str) -> io::Result<()> {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
     let text = generate(matches.get_flag("test"), lang)?;
-    write_private(&path, &text)
-        .map_err(|error| fault(&path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
+    write_private(&path, &text).map_err(|error| cannot_write(&path, &error, lang))?;
     print(&format!("{}\n", shown(&path)), lang)?;
     Ok(Exit::Good)
 }

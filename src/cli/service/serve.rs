@@ -10,7 +10,7 @@ use yepiao_api::ROUTES;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_server::{Service, StartFault};
 
-use super::{describe_start_fault, first_account, first_start, options};
+use super::{Explain as _, describe_start_fault, first_account, first_start, options};
 use crate::cli::args::{choice_option, option, optional_text};
 use crate::cli::prelude::*;
 
@@ -121,7 +121,7 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), CommandError
     let filter = choose_log_filter(matches, std::io::stderr().is_terminal());
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
-        .map_err(|_| CommandError(lang.pick("--log: 写法不对", "--log: invalid filter").into()))?;
+        .map_err(|_| CommandError::new(lang.pick("--log: 写法不对", "--log: invalid filter")))?;
 
     let builder = tracing_subscriber::fmt()
         .with_env_filter(filter)
@@ -209,7 +209,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let folder_lock = first_start::prepare(matches, lang)?;
     let settings = options::settings(matches, &public_url, lang)?;
     let authority = super::time_stamps::read_authority(matches, Some(&settings.keys));
-    let opened = options::open_with_settings(matches, settings, lang);
+    let opened = options::open_service(matches, settings, lang);
     let service = super::restore::check_startup(opened, options::database(matches), lang)?;
     drop(folder_lock);
 
@@ -220,9 +220,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         .with_backup_folder(options::backup_folder(matches))
         .with_https_ca_file(options::https_ca_file(matches));
 
-    let alert_webhook = super::alerts::read_webhook(matches)
-        .map_err(|words| super::alerts::describe_fault(&words, lang))?;
-    let authority = authority.map_err(|words| super::alerts::describe_fault(&words, lang))?;
+    let to_error = |words| CommandError(lang.select(words));
+    let alert_webhook = super::alerts::read_webhook(matches).map_err(to_error)?;
+    let authority = authority.map_err(to_error)?;
     let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
 
     let cache_bytes = matches
@@ -235,7 +235,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         Some(listener) => service.start_on(listener, ROUTES),
         None => service.start(&listen_address, ROUTES),
     };
-    let running_service = started.map_err(|fault| describe_start_fault(&fault, lang))?;
+    let running_service = started.explain(lang)?;
     let service = running_service.service();
 
     // Requests are already being served, so neither failure below is a reason to stop.
@@ -251,7 +251,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         tracing::error!(%fault, "the check for a first account failed");
     }
 
-    running_service.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
+    running_service.wait().explain(lang)?;
     Ok(Exit::Good)
 }
 

@@ -17,5 +17,5 @@ pub(super) fn run(_: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
         "yepiao setup is only for Linux servers. This computer needs no setup: run yepiao serve",
     );
 
-    Err(CommandError(message.into()))
+    Err(CommandError::new(message))
 }

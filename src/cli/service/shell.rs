@@ -7,7 +7,7 @@ use clap_complete::Shell;
 
 use crate::cli;
 use crate::cli::args::path_option;
-use crate::cli::files::fault;
+use crate::cli::files::cannot_write;
 use crate::cli::prelude::*;
 
 pub(super) fn completions_command(lang: Language) -> Command {
@@ -59,8 +59,6 @@ pub(super) fn write_man_pages(matches: &ArgMatches, lang: Language) -> Result<Ex
 
     std::fs::create_dir_all(&folder)
         .and_then(|()| clap_mangen::generate_to(cli::command(lang), &folder))
-        .map_err(|error| {
-            fault(&folder, lang.pick("不能写入", "cannot be written"), &error, lang)
-        })?;
+        .map_err(|error| cannot_write(&folder, &error, lang))?;
     Ok(Exit::Good)
 }

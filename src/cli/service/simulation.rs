@@ -8,8 +8,9 @@ use yepiao_server::state::simulation::StandingClock;
 use yepiao_server::{Simulation, StartFault};
 use yepiao_store::Timestamp;
 
-use super::{backup, describe_start_fault, options};
+use super::{describe_start_fault, options};
 use crate::cli::args::{option, path_option};
+use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;
 
 /// Stands in for the system time in a command that does not open the service.
@@ -58,8 +59,7 @@ pub(super) fn adopt_time(matches: &ArgMatches, lang: Language) -> Result<(), Com
         return Err(describe_start_fault(&StartFault::TestClock, lang));
     }
 
-    let clock =
-        StandingClock::open(&file).map_err(|error| backup::cannot_read(&file, &error, lang))?;
+    let clock = StandingClock::open(&file).map_err(|error| cannot_read(&file, &error, lang))?;
     COMMAND_TIME.get_or_init(|| clock.now());
     Ok(())
 }

@@ -8,7 +8,7 @@ use yepiao_server::{
 };
 use zeroize::Zeroizing;
 
-use super::{describe_start_fault, options};
+use super::{Explain as _, describe_start_fault, options};
 use crate::cli::args::option;
 use crate::cli::prelude::*;
 
@@ -114,7 +114,7 @@ pub(super) fn build_sender(
     lang: Language,
 ) -> Result<SmsSender, CommandError> {
     let mut sender = SmsSender::open(&options::sms(matches), keys, options::public_url(matches))
-        .map_err(|fault| describe_start_fault(&fault, lang))?;
+        .explain(lang)?;
     sender
         .set_provider(&provider_settings(matches))
         .map_err(|fault| to_settings_error(&fault, lang))?;

@@ -29,7 +29,7 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::trustees::Item;
 
-use super::files::{NewFile, create_folder, fault};
+use super::files::{NewFile, cannot_write, create_folder, fault};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{CommandError, Exit, files};
@@ -147,7 +147,7 @@ fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, CommandError>
 }
 
 fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, CommandError> {
-    let refuse = |zh, en| Err(CommandError(lang.pick(zh, en).to_owned()));
+    let refuse = |zh, en| Err(CommandError::new(lang.pick(zh, en)));
     let number = |name| matches.get_one::<u32>(name).copied();
     let voters = number("voters").unwrap_or_default();
     let candidates = number("candidates").unwrap_or_default();
@@ -212,14 +212,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         ),
         None => (super::random(lang)?, super::unix_seconds(lang)?),
     };
-    let time = Timestamp::new(time).ok_or_else(|| {
-        CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into())
-    })?;
+    let time = Timestamp::new(time).ok_or_else(|| super::clock_error(lang))?;
 
     let folder = matches.get_one::<PathBuf>("out").map_or(Path::new("."), |path| path.as_path());
-    let failed = |fault: error::SimulationError| {
-        CommandError(format!("{}: {}", shown(folder), fault.say(lang)))
-    };
+    let failed = |fault: error::SimulationError| fault.in_file(folder, lang);
     check_record_size(&plan).map_err(failed)?;
     create_folder(folder, lang)?;
 
@@ -231,9 +227,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let mut expected = NewFile::create(expected_path, lang)?;
     let mut record = NewFile::create(record_path, lang)?;
     // This anonymous file is deleted automatically.
-    let scratch = tempfile::tempfile_in(folder);
-    let mut cast = scratch
-        .map_err(|error| fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang))?;
+    let mut cast =
+        tempfile::tempfile_in(folder).map_err(|error| cannot_write(folder, &error, lang))?;
 
     let mut seed = [0; 32];
     rng.fill_bytes(&mut seed);
@@ -246,9 +241,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let outcome = hold(&plan, seed, time, outputs, Progress::start(lang)).map_err(failed)?;
 
     let json = serde_json::json!({ "people": outcome.people, "area": outcome.area });
-    std::io::Write::write_all(expected.writer(), format!("{json}\n").as_bytes()).map_err(
-        |error| fault(expected_path, lang.pick("不能写入", "cannot be written"), &error, lang),
-    )?;
+    std::io::Write::write_all(expected.writer(), format!("{json}\n").as_bytes())
+        .map_err(|error| cannot_write(expected_path, &error, lang))?;
     for file in [people, area, expected, record] {
         file.finish()?;
     }

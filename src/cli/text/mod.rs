@@ -26,6 +26,7 @@ mod tally;
 mod tests;
 
 use std::fmt::Display;
+use std::path::Path;
 
 pub(crate) use check::{meaning, name};
 pub(crate) use limits::LIMITS;
@@ -39,6 +40,8 @@ use yepiao_crypto::group::NotAPoint;
 use yepiao_election::json::JsonFault;
 use yepiao_election::language::Language;
 
+use super::CommandError;
+
 /// A value with a Chinese message. `Display` provides the English one.
 pub(crate) trait Chinese: Display {
     /// The Chinese message, without a full stop.
@@ -50,6 +53,11 @@ pub(crate) trait Chinese: Display {
             Language::Chinese => self.zh(),
             Language::English => self.to_string(),
         }
+    }
+
+    /// The error of a command that has found this fault in a file.
+    fn in_file(&self, path: &Path, lang: Language) -> CommandError {
+        CommandError::at(path, self.say(lang))
     }
 }
 

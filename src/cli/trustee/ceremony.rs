@@ -84,12 +84,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "没有这个钥匙文件；第一次运行要写 --member、--members 和 --threshold",
             "there is no such key file; on the first run, pass --member, --members and --threshold",
         );
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     }
     if !folder.is_dir() {
         let text =
             lang.pick("没有这个文件夹；请先建好", "there is no such folder; create it first");
-        return Err(CommandError(format!("{}: {text}", shown(folder))));
+        return Err(CommandError::at(folder, text));
     }
 
     let seat = new_member.map(|member| read_seat(matches, *member, lang)).transpose()?;
@@ -100,7 +100,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let Some((index, shape)) = key.custody().seat() else {
         let text = lang
             .pick("这是一人一把的钥匙，不是共管钥匙", "this is an individual key, not a joint key");
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     };
 
     // A key can sign only one poll, so a first run must never pick up one that is spent.
@@ -109,7 +109,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "这把钥匙已经用于一次表决；新的表决请另起一个文件名，并换一个文件夹",
             "this key was used for a poll; for a new one, choose another name and folder",
         );
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     }
     if seat.is_some_and(|seat| seat != (index, shape)) {
         let text = lang.pick(
@@ -117,7 +117,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "this key was made with another --member, --members or --threshold; omit them, or choose \
              another name",
         );
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     }
 
     let table = read_message_table(folder, shape.members(), lang)?;
@@ -213,7 +213,7 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Comman
         "与大家做出的共管钥匙不同；请移走它，再运行一次",
         "does not match the joint key from this ceremony; move it elsewhere and try again",
     );
-    Err(CommandError(format!("{}: {text}", shown(path))))
+    Err(CommandError::at(path, text))
 }
 
 fn member_error(folder: &Path, fault: &SeatFault, lang: Language) -> CommandError {

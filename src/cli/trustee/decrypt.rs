@@ -100,7 +100,7 @@ fn closing(
     let mut signatures: Vec<ClosingSignature> =
         request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in list_paths(matches, "signature") {
-        let refused = |why: &str| CommandError(format!("{}: {why}", shown(path)));
+        let refused = |why: &str| CommandError::at(path, why);
         let bytes = crate::cli::files::as_utf8(vault::read_small(path, MAX_SIGNATURE_BYTES, lang)?);
         let signed: SignedStatement = json::from_canonical(bytes.trim_ascii_end())
             .map_err(|fault| refused(&fault.say(lang)))?;

@@ -71,9 +71,7 @@ impl<'p> Key<'p> {
         lang: Language,
     ) -> Result<Self, CommandError> {
         let (vault, plaintext) = Vault::open(path, passphrase, lang)?;
-        let custody = Custody::parse(&plaintext);
-        let custody = custody
-            .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
+        let custody = Custody::parse(&plaintext).map_err(|fault| fault.in_file(path, lang))?;
         Ok(Self { path, vault, custody, lang })
     }
 
@@ -99,19 +97,15 @@ impl<'p> Key<'p> {
         // Never lock the key to a poll in which it is not a trustee.
         self.custody
             .owner(&request.trustees)
-            .map_err(|fault| self.refused(&fault.say(self.lang)))?;
+            .map_err(|fault| fault.in_file(self.path, self.lang))?;
         if self
             .custody
             .lock(&request.statement)
-            .map_err(|fault| self.refused(&fault.say(self.lang)))?
+            .map_err(|fault| fault.in_file(self.path, self.lang))?
         {
             self.save()?;
         }
         Ok(Locked(self))
-    }
-
-    fn refused(&self, why: &str) -> CommandError {
-        CommandError(format!("{}: {why}", shown(self.path)))
     }
 }
 
@@ -125,7 +119,7 @@ impl Locked<'_> {
         let signed = key
             .custody
             .sign(request, &mut random(key.lang)?)
-            .map_err(|fault| key.refused(&fault.say(key.lang)))?;
+            .map_err(|fault| fault.in_file(key.path, key.lang))?;
         yepiao_election::json::to_canonical(&signed)
             .map_err(|fault| CommandError(fault.say(key.lang)))
     }
@@ -142,7 +136,7 @@ impl Locked<'_> {
         let bytes = key
             .custody
             .decrypt(request, closing, &mut random(lang)?)
-            .map_err(|fault| key.refused(&fault.say(lang)))?;
+            .map_err(|fault| fault.in_file(key.path, lang))?;
         key.save()?;
         Ok(bytes)
     }

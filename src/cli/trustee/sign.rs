@@ -137,13 +137,10 @@ fn compare_digits(
     match confirm_value(optional_text(matches, "heard"), prompt, describe_mismatch, lang)? {
         Confirmation::Right => Ok(None),
         Confirmation::Wrong => Ok(Some(Exit::Invalid)),
-        Confirmation::Nothing => Err(CommandError(
-            lang.pick(
-                "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
-                "nothing is signed yet: ask another trustee to read out the digits over the \
-                 phone, and run this again with --heard \"DIGITS\"",
-            )
-            .into(),
-        )),
+        Confirmation::Nothing => Err(CommandError::new(lang.pick(
+            "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
+            "nothing is signed yet: ask another trustee to read out the digits over the \
+             phone, and run this again with --heard \"DIGITS\"",
+        ))),
     }
 }

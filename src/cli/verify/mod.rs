@@ -214,13 +214,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     }
 
     if checkpoint.is_some() || !receipts.is_empty() {
-        return Err(CommandError(
-            lang.pick(
-                "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",
-                "--checkpoint, --receipt: these need a record.zip, because a .bel file has no log",
-            )
-            .to_owned(),
-        ));
+        return Err(CommandError::new(lang.pick(
+            "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",
+            "--checkpoint, --receipt: these need a record.zip, because a .bel file has no log",
+        )));
     }
     refuse_options(matches, &["stamp", "extract", "report"], lang)?;
 

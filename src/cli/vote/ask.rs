@@ -14,13 +14,10 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let read = io::stdin().lock().read_line(&mut line);
     match read {
         Ok(1..) => Ok(Zeroizing::new(line.trim().to_owned())),
-        _ => Err(CommandError(
-            lang.pick(
-                "输入到此为止，还缺一个回答",
-                "the input ended before all questions were answered",
-            )
-            .into(),
-        )),
+        _ => Err(CommandError::new(lang.pick(
+            "输入到此为止，还缺一个回答",
+            "the input ended before all questions were answered",
+        ))),
     }
 }
 

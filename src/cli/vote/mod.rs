@@ -121,7 +121,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
             "不是通知单上的链接：https://网址/v/表决#资格码.编号",
             "not a voting link; expected https://host/v/poll#credential.serial",
         );
-        CommandError(what.to_owned())
+        CommandError::new(what)
     })?;
 
     let key_file = matches.get_one::<PathBuf>("key-file");
@@ -178,7 +178,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
         None => ask::choices(questions, lang)?,
         Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
             let what = lang.select(CHOICES_FORMAT);
-            CommandError(format!("{}: {what}", shown(path)))
+            CommandError::at(path, what)
         })?,
     };
 
@@ -233,7 +233,7 @@ fn fetch_lost_receipt(
 ) -> Result<Outcome, VoteError> {
     let answer = cast::find_receipt(client, tracker)?;
     let answer = answer.ok_or_else(|| {
-        CommandError(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into())
+        CommandError::new(lang.pick("公开记录里没有这张选票", "the log has no such ballot"))
     })?;
 
     let receipt = read_receipt(&answer);
@@ -263,13 +263,10 @@ struct Poll {
 impl Poll {
     fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, VoteError> {
         let inconsistent = || {
-            CommandError(
-                lang.pick(
-                    "服务给出的表决资料前后不符",
-                    "the service returned inconsistent data for this poll",
-                )
-                .into(),
-            )
+            CommandError::new(lang.pick(
+                "服务给出的表决资料前后不符",
+                "the service returned inconsistent data for this poll",
+            ))
         };
         let opening = client.get("opening/opening.json")?;
         let election = client.get("opening/election.json")?;

@@ -17,9 +17,10 @@ use super::host::folder::Folder;
 use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
 use super::script::staff::{self, HUGUANG, STAFF};
 use crate::cli::args::flag;
+use crate::cli::files::cannot_write;
 use crate::cli::service::cors;
 use crate::cli::terminal::{print, print_error};
-use crate::cli::{CommandError, Exit, files};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn options(lang: Language) -> [Arg; 2] {
     let empty = flag("empty").conflicts_with_all(["data", "until"]).help(lang.pick(
@@ -36,10 +37,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         print_error(&warning);
     }
 
-    let directory = tempfile::Builder::new().prefix("yepiao-demo-").tempdir().map_err(|error| {
-        let what = lang.pick("不能写入", "cannot be written");
-        files::fault(&std::env::temp_dir(), what, &error, lang)
-    })?;
+    let directory = tempfile::Builder::new().prefix("yepiao-demo-").tempdir();
+    let directory = directory.map_err(|error| cannot_write(&std::env::temp_dir(), &error, lang))?;
     let (folder, _) = Folder::take(directory.path(), lang)?;
     folder.set_clock(EARLY_START_MS)?;
 

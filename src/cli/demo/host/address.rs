@@ -200,7 +200,7 @@ fn find_network_address(lang: Language) -> Result<IpAddr, CommandError> {
             "没找到这台电脑在 Wi-Fi 里的地址。请先连上 Wi-Fi，或者写明地址，如 --listen 192.168.1.20:8080",
             "cannot find this computer's address on the Wi-Fi; connect to one, or give the address, as in --listen 192.168.1.20:8080",
         );
-        CommandError(advice.into())
+        CommandError::new(advice)
     })
 }
 

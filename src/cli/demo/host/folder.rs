@@ -10,8 +10,7 @@ use yepiao_platform::files::shared_temp_file_in;
 
 use crate::cli::demo::script::slips::Slip;
 use crate::cli::demo::script::trustees::Trustee;
-use crate::cli::files::fault;
-use crate::cli::terminal::shown;
+use crate::cli::files::cannot_write;
 use crate::cli::{CommandError, unix_seconds};
 
 const FORMAT: &str = "yepiao/demo/v1";
@@ -100,7 +99,7 @@ fn load_state(folder: &Path) -> Option<State> {
 fn lock(folder: &Path, lang: Language) -> Result<File, CommandError> {
     let path = folder.join(LOCK);
     let file = File::options().create(true).truncate(false).write(true).open(&path);
-    let file = file.map_err(|error| write_fault(&path, &error, lang))?;
+    let file = file.map_err(|error| cannot_write(&path, &error, lang))?;
 
     match file.try_lock() {
         // Some network drives have no locks, and the demo still works there.
@@ -110,7 +109,7 @@ fn lock(folder: &Path, lang: Language) -> Result<File, CommandError> {
                 "另一个演示正在用这个文件夹；请先停下它，或者用 --data 另选一个",
                 "is in use by another demo; stop that one, or choose another folder with --data",
             );
-            Err(CommandError(format!("{}: {what}", shown(folder))))
+            Err(CommandError::at(folder, what))
         }
     }
 }
@@ -120,15 +119,11 @@ pub(crate) fn is_abandoned(folder: &Path) -> bool {
     File::options().write(true).open(folder.join(LOCK)).is_ok_and(|file| file.try_lock().is_ok())
 }
 
-fn write_fault(path: &Path, error: &std::io::Error, lang: Language) -> CommandError {
-    fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
-}
-
 impl Folder {
     /// Opens the folder and loads any saved state. Rejects a non-empty folder that is not a demo's.
     pub(crate) fn take(path: &Path, lang: Language) -> Result<(Self, Option<State>), CommandError> {
-        fs::create_dir_all(path).map_err(|error| write_fault(path, &error, lang))?;
-        let inside = fs::read_dir(path).map_err(|error| write_fault(path, &error, lang))?;
+        fs::create_dir_all(path).map_err(|error| cannot_write(path, &error, lang))?;
+        let inside = fs::read_dir(path).map_err(|error| cannot_write(path, &error, lang))?;
 
         let is_empty = inside.flatten().all(|entry| entry.file_name() == LOCK);
         if !is_empty && load_state(path).is_none() {
@@ -136,7 +131,7 @@ impl Folder {
                 "不是空文件夹，也不是演示的文件夹；请用 --data 另选一个",
                 "is not empty and not the demo's folder; choose another with --data",
             );
-            return Err(CommandError(format!("{}: {what}", shown(path))));
+            return Err(CommandError::at(path, what));
         }
 
         let folder = Self { path: path.to_owned(), lang, _lock: lock(path, lang)? };
@@ -210,7 +205,7 @@ impl Folder {
             file.as_file().sync_all()?;
             file.persist(&path).map_err(|error| error.error)
         });
-        written.map(drop).map_err(|error| write_fault(&path, &error, self.lang))
+        written.map(drop).map_err(|error| cannot_write(&path, &error, self.lang))
     }
 
     /// Saves the demo's state.

@@ -15,7 +15,7 @@ use yepiao_server::signals::{OnHangUp, on_stop_signal};
 use yepiao_server::{Keys, Rates, Running, Service, Settings, Sms, Time};
 
 use super::script::stage::Stage;
-use crate::cli::service::describe_start_fault;
+use crate::cli::service::Explain as _;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::{CommandError, version};
 use crate::pages::PAGES;
@@ -98,15 +98,13 @@ impl Host {
             signals: false,
         };
 
-        let service = Service::open(settings, Replication::Unknown, PAGES)
-            .map_err(|fault| describe_start_fault(&fault, self.lang))?;
+        let service = Service::open(settings, Replication::Unknown, PAGES).explain(self.lang)?;
         Ok(service.with_version(version::label()))
     }
 
     /// Starts a service that has no accounts yet, and returns the operator's invitation link.
     pub(super) fn start_empty(&self, service: Service) -> Result<String, CommandError> {
-        let invitation =
-            service.invite_operator().map_err(|fault| describe_start_fault(&fault, self.lang))?;
+        let invitation = service.invite_operator().explain(self.lang)?;
 
         self.start(service)?;
         Ok(invitation.to_string())
@@ -115,11 +113,11 @@ impl Host {
     pub(super) fn start(&self, service: Service) -> Result<(), CommandError> {
         let mut slot = self.lock();
         if matches!(*slot, Slot::Interrupted) {
-            return Err(CommandError(self.lang.pick("已经停止", "stopped").into()));
+            return Err(CommandError::new(self.lang.pick("已经停止", "stopped")));
         }
 
         let running = service.start(&self.address.listen.to_string(), ROUTES);
-        *slot = Slot::Serving(running.map_err(|fault| describe_start_fault(&fault, self.lang))?);
+        *slot = Slot::Serving(running.explain(self.lang)?);
         Ok(())
     }
 
@@ -128,9 +126,7 @@ impl Host {
         let mut slot = self.lock();
 
         match std::mem::take(&mut *slot) {
-            Slot::Serving(running) => {
-                running.stop().map_err(|fault| describe_start_fault(&fault, self.lang))
-            }
+            Slot::Serving(running) => running.stop().explain(self.lang),
             idle => {
                 *slot = idle;
                 Ok(())

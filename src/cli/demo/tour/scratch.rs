@@ -10,7 +10,7 @@ use yepiao_platform::private::temp_folder_in;
 
 use crate::cli::CommandError;
 use crate::cli::demo::host::folder::{DATABASE, Folder, is_abandoned};
-use crate::cli::files::fault;
+use crate::cli::files::{cannot_write, fault};
 
 const PREFIX: &str = "yepiao-tour-";
 
@@ -26,9 +26,8 @@ impl Scratch {
         let parent = std::env::temp_dir();
         delete_abandoned(&parent);
 
-        let directory = temp_folder_in(&parent, PREFIX).map_err(|error| {
-            fault(&parent, lang.pick("不能写入", "cannot be written"), &error, lang)
-        })?;
+        let directory =
+            temp_folder_in(&parent, PREFIX).map_err(|error| cannot_write(&parent, &error, lang))?;
         let (folder, _) = Folder::take(directory.path(), lang)?;
 
         Ok(Self { folder, directory })

@@ -79,7 +79,7 @@ pub(super) fn run(desktop: &Desktop, started: &Started) -> Result<(), CommandErr
             "这次没有备份。准备好以后，请再选 2。",
             "No backup was made. Choose 2 again when you are ready.",
         );
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     };
 
     dialogue.say(["正在备份，请不要拔 U 盘……", "Backing up. Leave the stick plugged in…"]);
@@ -130,7 +130,7 @@ fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, CommandError> {
 
     let drives = desktop.drives.list();
     let on_enter = match drives.first() {
-        None => return Err(CommandError(lang.select(no_stick).into())),
+        None => return Err(CommandError::new(lang.select(no_stick))),
         Some(drive) if drive.is_removable => OnEnter::ChooseFirst,
         Some(_) => {
             dialogue.say(no_stick);

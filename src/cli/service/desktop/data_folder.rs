@@ -77,7 +77,7 @@ impl DataFolder {
         }
 
         let what = lang.pick("数据文件不见了，或者是空的", "the database is missing or empty");
-        Err(CommandError(format!("{}: {what}", shown(&self.database()))))
+        Err(CommandError::at(&self.database(), what))
     }
 
     pub(super) fn has_operator(&self, lang: Language) -> Result<bool, CommandError> {

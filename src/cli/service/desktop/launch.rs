@@ -35,7 +35,7 @@ pub(super) fn check_version(desktop: &Desktop) -> Result<(), CommandError> {
             "您打开的是旧版的业票。数据都在，请改为双击新版的 yepiao.exe，旧的可以删掉。",
             "This is an older version of Yepiao. Your data is safe. Start the newer one instead.",
         );
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     }
 
     Ok(())

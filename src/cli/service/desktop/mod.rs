@@ -25,14 +25,12 @@ use std::path::PathBuf;
 use clap::{ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_platform as platform;
-use yepiao_server::StartFault;
 
 use self::data_folder::DataFolder;
 use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
 use crate::cli::args::{flag, option, path_option};
-use crate::cli::service::describe_start_fault;
 use crate::cli::{CommandError, Exit, version};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -77,17 +75,6 @@ impl Desktop {
     }
 }
 
-/// Turns an error of the service or its database into a message for the user.
-trait Explain<T> {
-    fn explain(self, lang: Language) -> Result<T, CommandError>;
-}
-
-impl<T, E: Into<StartFault>> Explain<T> for Result<T, E> {
-    fn explain(self, lang: Language) -> Result<T, CommandError> {
-        self.map_err(|error| describe_start_fault(&error.into(), lang))
-    }
-}
-
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let dialogue = Dialogue { lang, opens_browser: !matches.get_flag("no-browser") };
 
@@ -104,7 +91,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         "If you need help, send a photo of this window to whoever set up Yepiao for you.",
     ]);
     dialogue.wait_before_closing();
-    Err(CommandError(lang.pick("业票已经退出", "Yepiao has stopped").into()))
+    Err(CommandError::new(lang.pick("业票已经退出", "Yepiao has stopped")))
 }
 
 fn open_window(
@@ -115,7 +102,7 @@ fn open_window(
     let folder = matches.get_one::<PathBuf>("folder").cloned();
     let Some(folder) = folder.or_else(platform::desktop::data_folder) else {
         let message = lang.pick("找不到当前用户的文件夹", "your home folder cannot be found");
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     };
 
     let desktop = Desktop {

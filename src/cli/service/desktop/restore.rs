@@ -121,7 +121,7 @@ pub(super) fn choose(
             "No usable backup was found. Plug in your backup stick and try again. The folder \
              “业票备份” must be at its top level.",
         );
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     }
 
     explain_consequences(desktop, is_in_use)?;

@@ -203,7 +203,7 @@ fn unusable(lang: Language) -> CommandError {
         "密钥文件损坏了，或者不是这份数据的",
         "the secrets file is damaged, or belongs to other data",
     );
-    CommandError(message.into())
+    CommandError::new(message)
 }
 
 /// Writes a secrets file, and keeps what it held before. Returns whether anything changed.

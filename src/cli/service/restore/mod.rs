@@ -23,12 +23,13 @@ use self::source::{Data, Source};
 pub(in crate::cli) use self::source::{find_newest, inspect};
 pub(super) use self::startup::check_startup;
 pub(in crate::cli) use self::words::{describe_contents, describe_undone_changes};
-use super::backup::{describe_store_error, read_clock};
-use super::{describe_start_fault, options, rotate};
+use super::backup::read_clock;
+use super::{options, rotate};
 use crate::cli::args::{flag, path_argument};
 use crate::cli::files::folder_of;
 use crate::cli::prelude::*;
 use crate::cli::random;
+use crate::cli::service::Explain as _;
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("restore"), lang)
@@ -115,8 +116,7 @@ fn restore_from(
     request: &Request<'_>,
     lang: Language,
 ) -> Result<Restored, CommandError> {
-    let refuse =
-        |message| CommandError(format!("{}: {}", shown(&source.name), lang.select(message)));
+    let refuse = |message| CommandError::at(&source.name, lang.select(message));
     let sqlite_path = store::sqlite_path(request.url).map(Path::new);
     let mut engine: Box<dyn Engine + '_> = match (&source.data, sqlite_path) {
         (Data::Sqlite(copy), Some(path)) => Box::new(sqlite::Sqlite::new(path, copy, lang)),
@@ -189,10 +189,9 @@ pub(super) fn check_complete(
     connection: &mut Connection,
     lang: Language,
 ) -> Result<(), CommandError> {
-    match restoring::find_partial_restore(connection) {
-        Ok(None) => Ok(()),
-        Ok(Some(message)) => Err(CommandError(lang.select(message))),
-        Err(error) => Err(describe_store_error(error, lang)),
+    match restoring::find_partial_restore(connection).explain(lang)? {
+        None => Ok(()),
+        Some(message) => Err(CommandError(lang.select(message))),
     }
 }
 
@@ -200,16 +199,15 @@ pub(super) fn check_complete(
 fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, CommandError> {
     if store::sqlite_path(options::database(matches)).is_some() {
         let message = lang.pick("少了备份文件", "specify the backup file to restore");
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     }
 
     let mut connection = options::connect(matches, lang)?;
     check_complete(&mut connection, lang)?;
-    store::migrate(&mut connection).map_err(|fault| describe_start_fault(&fault.into(), lang))?;
+    store::migrate(&mut connection).explain(lang)?;
 
     let mark = create_mark("pg_restore", lang)?;
-    let since = store::write(&mut connection, |connection| mark.save(connection))
-        .map_err(|error| describe_store_error(error, lang))?;
+    let since = store::write(&mut connection, |connection| mark.save(connection)).explain(lang)?;
 
     Ok(Restored { replaced: None, newer_contents: None, since, is_repeat: false })
 }

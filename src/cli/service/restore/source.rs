@@ -14,9 +14,10 @@ use yepiao_store::upkeep::dump::Dump;
 
 use super::sqlite::{copy_journals, write_private};
 use super::words;
+use crate::cli::files::{cannot_read, cannot_write};
 use crate::cli::prelude::*;
 use crate::cli::service::backup::{
-    UNFINISHED_PREFIX, cannot_read, cannot_write, hash_file, read_clock, remove_abandoned_files,
+    UNFINISHED_PREFIX, hash_file, read_clock, remove_abandoned_files,
 };
 
 /// The first bytes of a file that `pg_dump --format=custom` has written.
@@ -118,11 +119,7 @@ pub(in crate::cli) fn find_newest(
     // A backup from the future was made while the clock was wrong, unless the clock is wrong now.
     let limit = read_clock(lang)? + TimeDelta::hours(1);
     if let Some(backup) = backups.last().filter(|backup| backup.made_at > limit) {
-        return Err(CommandError(format!(
-            "{}: {}",
-            shown(&backup.path),
-            lang.select(words::FUTURE_BACKUP)
-        )));
+        return Err(CommandError::at(&backup.path, lang.select(words::FUTURE_BACKUP)));
     }
 
     let mut without_communities = None;
@@ -136,7 +133,5 @@ pub(in crate::cli) fn find_newest(
         }
     }
 
-    without_communities.ok_or_else(|| {
-        CommandError(format!("{}: {}", shown(folder), lang.select(words::NO_BACKUP)))
-    })
+    without_communities.ok_or_else(|| CommandError::at(folder, lang.select(words::NO_BACKUP)))
 }

@@ -10,7 +10,8 @@ use yepiao_store::{self as store, DumpError, MigrationError, StoreError, Timesta
 
 use super::Restored;
 use crate::cli::prelude::*;
-use crate::cli::service::backup::{INSTALL_POSTGRES_TOOLS, describe_store_error};
+use crate::cli::service::backup::INSTALL_POSTGRES_TOOLS;
+use crate::cli::service::describe_start_fault;
 
 const MAX_LISTED_COMMUNITIES: usize = 5;
 
@@ -146,7 +147,7 @@ fn with_cause(message: &str, cause: &dyn Display) -> CommandError {
 /// Describes an error of the database that is being replaced.
 pub(super) fn describe_target_error(error: StoreError, lang: Language) -> CommandError {
     if !matches!(error, StoreError::Busy) {
-        return describe_store_error(error, lang);
+        return describe_start_fault(&error.into(), lang);
     }
 
     let message = lang.pick(
@@ -154,7 +155,7 @@ pub(super) fn describe_target_error(error: StoreError, lang: Language) -> Comman
         "nothing was restored, because the database already exists and is in use. Stop every \
          instance of the service, and any other program that is connected to it",
     );
-    CommandError(message.into())
+    CommandError::new(message)
 }
 
 pub(super) fn describe_failed_copy(error: &DumpError, lang: Language) -> CommandError {

@@ -31,7 +31,7 @@ fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, Comma
             "请先把文件传到服务器上，再填它的完整路径",
             "copy the file to the server, then enter its full path",
         );
-        return Err(CommandError(fault.into()));
+        return Err(CommandError::new(fault));
     }
     files::read_text(Path::new(&path), lang)
 }

@@ -6,7 +6,7 @@ use std::io::{self, BufRead as _, Read as _};
 use yepiao_assembly::roll_import::typed::half_width;
 use zeroize::Zeroizing;
 
-use crate::cli::files;
+use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;
 use crate::cli::terminal::{wrap_hanging, wrap_prose};
 
@@ -57,8 +57,8 @@ impl Dialogue<'_> {
     }
 
     pub(super) fn cancellation_error(&self) -> CommandError {
-        CommandError(
-            self.lang.pick("\n已退出，什么都没有改。", "\nStopped; nothing was changed.").into(),
+        CommandError::new(
+            self.lang.pick("\n已退出，什么都没有改。", "\nStopped; nothing was changed."),
         )
     }
 
@@ -99,14 +99,11 @@ impl Dialogue<'_> {
             let answer = match half_width(&line).as_str() {
                 // Invalid UTF-8 comes from a terminal with another encoding, or from a backspace
                 // that deleted only part of a character.
-                _ if line.contains(char::REPLACEMENT_CHARACTER) => Err(CommandError(
-                    self.lang
+                _ if line.contains(char::REPLACEMENT_CHARACTER) => Err(CommandError::new(self.lang
                         .pick(
                             "有认不出的字。请重新输入或粘贴，不要用退格键；终端的编码要设为 UTF-8",
                             "some characters cannot be read. Type or paste it again without backspace; the terminal has to use UTF-8",
-                        )
-                        .into(),
-                )),
+                        ))),
                 "" => parse(previous_answer),
                 CLEAR_INPUT => parse(""),
                 _ => parse(&line),
@@ -164,7 +161,7 @@ impl Dialogue<'_> {
     ) -> Result<bool, CommandError> {
         self.ask("", question, if default { "y" } else { "n" }, |typed_answer| {
             parse_yes_or_no(typed_answer).ok_or_else(|| {
-                CommandError(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())
+                CommandError::new(self.lang.pick("请输入 y（是）或 n（否）", "type y or n"))
             })
         })
     }
@@ -178,12 +175,7 @@ impl Dialogue<'_> {
         );
         rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| match error.kind() {
             io::ErrorKind::UnexpectedEof | io::ErrorKind::Interrupted => self.cancellation_error(),
-            _ => files::fault(
-                "/dev/tty".as_ref(),
-                self.lang.pick("不能读取", "cannot be read"),
-                &error,
-                self.lang,
-            ),
+            _ => cannot_read("/dev/tty".as_ref(), &error, self.lang),
         })
     }
 }

@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 use zeroize::Zeroizing;
 
-use crate::cli::files;
+use crate::cli::files::{cannot_read, cannot_write};
 use crate::cli::prelude::*;
 use crate::cli::service::setup::settings_file::SettingsFile;
 
@@ -126,7 +126,7 @@ impl Machine {
                 "需要管理员权限。请在命令前面加上 sudo 再运行",
                 "this command requires root. Run it again with sudo",
             );
-            return Err(CommandError(fault.into()));
+            return Err(CommandError::new(fault));
         }
 
         let root = root
@@ -160,17 +160,12 @@ impl Machine {
         match fs::read_to_string(&path) {
             Ok(text) => Ok(Some(Zeroizing::new(text))),
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(files::fault(
-                &path,
-                self.lang.pick("不能读取", "cannot be read"),
-                &error,
-                self.lang,
-            )),
+            Err(error) => Err(cannot_read(&path, &error, self.lang)),
         }
     }
 
     pub(super) fn describe_write_error(&self, path: &Path, error: &io::Error) -> CommandError {
-        files::fault(path, self.lang.pick("不能写入", "cannot be written"), error, self.lang)
+        cannot_write(path, error, self.lang)
     }
 
     /// Writes a file atomically.

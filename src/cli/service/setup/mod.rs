@@ -101,14 +101,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let machine = Machine::new(optional_path(matches, "root"), lang)?;
     let dialogue = Dialogue { matches, is_interactive: !matches.get_flag("yes"), lang };
     if dialogue.is_interactive && !std::io::stdin().is_terminal() {
-        return Err(CommandError(
-            lang.pick(
-                "这里不能回答问题。请在终端里运行；脚本请加 --yes，见 yepiao setup --help",
-                "cannot prompt for answers. Run this in a terminal, or add --yes in scripts (see \
-                 yepiao setup --help)",
-            )
-            .into(),
-        ));
+        return Err(CommandError::new(lang.pick(
+            "这里不能回答问题。请在终端里运行；脚本请加 --yes，见 yepiao setup --help",
+            "cannot prompt for answers. Run this in a terminal, or add --yes in scripts (see \
+             yepiao setup --help)",
+        )));
     }
 
     let mut plan = install::SetupPlan::read(&machine, lang)?;

@@ -226,11 +226,10 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Com
         let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
             let text = typed::parse_text(answer, dialogue.lang)?;
             let missing_answer_error = || {
-                CommandError(
+                CommandError::new(
                     dialogue
                         .lang
-                        .pick("这一项要填，业主会看到", "this is required; owners will see it")
-                        .into(),
+                        .pick("这一项要填，业主会看到", "this is required; owners will see it"),
                 )
             };
             Some(text).filter(|text| !text.is_empty()).ok_or_else(missing_answer_error)
@@ -292,7 +291,7 @@ fn parse_backup_folder(
             "enter a full path that begins with /, without spaces or special characters, such as \
              /var/backups/yepiao",
         );
-        return Err(CommandError(fault.into()));
+        return Err(CommandError::new(fault));
     }
 
     let on_disk = machine.path(&text);
@@ -308,7 +307,7 @@ fn parse_backup_folder(
             "backups cannot be stored in a home folder, in a temporary folder or next to the \
              secrets. Choose another, such as /var/backups/yepiao",
         );
-        return Err(CommandError(fault.into()));
+        return Err(CommandError::new(fault));
     }
     tempfile::tempfile_in(nearest)
         .map_err(|error| machine.describe_write_error(nearest, &error))?;

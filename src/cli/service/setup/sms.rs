@@ -10,8 +10,8 @@ use zeroize::Zeroizing;
 
 use crate::cli::files;
 use crate::cli::prelude::*;
+use crate::cli::service::Explain as _;
 use crate::cli::service::backup::read_system_clock;
-use crate::cli::service::describe_start_fault;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::Machine;
@@ -184,7 +184,7 @@ fn ask_provider_settings(
 
 fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, CommandError> {
     let missing_answer_error =
-        || CommandError(dialogue.lang.pick("这一项要填", "this is required").into());
+        || CommandError::new(dialogue.lang.pick("这一项要填", "this is required"));
     Some(typed::parse_token(answer, dialogue.lang)?)
         .filter(|token| !token.is_empty())
         .ok_or_else(missing_answer_error)
@@ -444,7 +444,7 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, C
         &Keys::Text(plan.secrets.clone()),
         plan.settings.get("YEPIAO_PUBLIC_URL"),
     );
-    let mut sender = sender.map_err(|fault| describe_start_fault(&fault, dialogue.lang))?;
+    let mut sender = sender.explain(dialogue.lang)?;
 
     let settings = ProviderSettings {
         provider: value("YEPIAO_SMS_PROVIDER"),

@@ -70,7 +70,7 @@ impl Domain {
                 "enter a single domain, such as vote.example.cn",
             ),
         };
-        Err(CommandError(fault.into()))
+        Err(CommandError::new(fault))
     }
 
     pub(super) fn is_local(&self) -> bool {
@@ -93,13 +93,10 @@ pub(super) fn remove_spaces(typed_text: &str) -> String {
 pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, CommandError> {
     let text = clean_line(typed_text).replace('\'', "’").replace('\\', "＼");
     if text.chars().count() > MAX_TEXT_LEN || text.chars().any(needs_escaping) {
-        return Err(CommandError(
-            lang.pick(
-                "请写成一行普通的文字，最多 200 个字",
-                "enter one line of plain text, up to 200 characters",
-            )
-            .into(),
-        ));
+        return Err(CommandError::new(lang.pick(
+            "请写成一行普通的文字，最多 200 个字",
+            "enter one line of plain text, up to 200 characters",
+        )));
     }
     Ok(text)
 }
@@ -123,7 +120,7 @@ pub(super) fn parse_token(typed_text: &str, lang: Language) -> Result<String, Co
             "里面不能有汉字、空格或引号。请重新复制",
             "this must not contain spaces, quotes or Chinese characters. Copy it again",
         );
-        return Err(CommandError(fault.into()));
+        return Err(CommandError::new(fault));
     }
     Ok(token)
 }

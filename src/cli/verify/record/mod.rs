@@ -68,7 +68,7 @@ pub(in crate::cli) fn refuse_public_record(
         "this is the public record, which lacks the areas that trustees must check. Download \
          full-record.zip from your trustee's link, or ask the chair for it",
     );
-    Err(CommandError(format!("{}: {text}", shown(path))))
+    Err(CommandError::at(path, text))
 }
 
 /// The result of checking a receipt and an optional checkpoint against a record.
