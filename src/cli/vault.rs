@@ -10,6 +10,7 @@ use std::path::Path;
 use clap::value_parser;
 use tempfile::NamedTempFile;
 use yepiao_crypto::age::{self, AgeFault, Work};
+use yepiao_election::json;
 use yepiao_platform::files::{FileLock, has_links, persist_new, sync_folder};
 use yepiao_platform::private;
 use zeroize::Zeroizing;
@@ -233,6 +234,16 @@ pub(super) fn read_secret(path: &Path, lang: Language) -> Result<Zeroizing<Strin
         let text = lang.pick("不是 UTF-8 文本", "is not UTF-8 text");
         CommandError::at(path, text)
     })
+}
+
+/// Reads a file of canonical JSON, which an editor may have re-encoded or ended with a newline.
+pub(super) fn read_canonical<T: serde::Serialize + serde::de::DeserializeOwned>(
+    path: &Path,
+    max_bytes: u64,
+    lang: Language,
+) -> Result<T, CommandError> {
+    let bytes = super::files::as_utf8(read_small(path, max_bytes, lang)?);
+    json::from_canonical(bytes.trim_ascii_end()).map_err(|fault| fault.in_file(path, lang))
 }
 
 /// Reads a regular file of at most `max_bytes` bytes.

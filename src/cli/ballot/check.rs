@@ -36,28 +36,19 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let ballot_path = optional_path(matches, "ballot").unwrap_or(Path::new("-"));
     let ballot = files::read(ballot_path, lang)?;
 
-    let (verdict, hints) = match optional_path(matches, "hints") {
-        None => (check(&election, &ballot), Ok(())),
-        Some(path) => {
-            let hints = files::read_text(path, lang)?;
-            let batch = [HintedBallot { ballot: &ballot, hints: &hints }];
-            let verdict = check_batch(
-                &election,
-                &CredentialList::default(),
-                &batch,
-                &mut crate::cli::random(lang)?,
-            )
-            .pop();
-            verdict.map_or_else(
-                || (check(&election, &ballot), Ok(())),
-                |verdict| (verdict.ballot, verdict.hints),
-            )
+    let mut hinted_verdict = None;
+    if let Some(path) = optional_path(matches, "hints") {
+        let hints = files::read_text(path, lang)?;
+        let batch = [HintedBallot { ballot: &ballot, hints: &hints }];
+        let mut rng = crate::cli::random(lang)?;
+        hinted_verdict = check_batch(&election, &CredentialList::default(), &batch, &mut rng).pop();
+
+        if let Some(Err(fault)) = hinted_verdict.as_ref().map(|verdict| &verdict.hints) {
+            let what = lang.pick("提示不可用", "the hints cannot be used");
+            print_error(&format!("{}: {what}: {}", shown(path), fault.say(lang)));
         }
-    };
-    if let (Err(fault), Some(path)) = (hints, optional_path(matches, "hints")) {
-        let what = lang.pick("提示不可用", "the hints cannot be used");
-        print_error(&format!("{}: {what}: {}", shown(path), fault.say(lang)));
     }
+    let verdict = hinted_verdict.map_or_else(|| check(&election, &ballot), |hinted| hinted.ballot);
 
     let fault = match verdict {
         Err(fault) => Some(fault.say(lang)),

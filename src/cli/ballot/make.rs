@@ -80,9 +80,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         return Err(CommandError::at(credential_path, what));
     }
 
-    let selections =
-        read_choices(&files::read_text(choices_path, lang)?, &election.parameters().questions)
-            .ok_or_else(|| CommandError::at(choices_path, lang.select(CHOICES_FORMAT)))?;
+    let selections = read_choices(choices_path, &election.parameters().questions, lang)?;
 
     let mut rng = crate::cli::random(lang)?;
     let sealed = Sealer::new(&election)
@@ -112,16 +110,23 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     Ok(Exit::Good)
 }
 
-/// The error for a file that [`read_choices`] cannot parse.
-pub(in crate::cli) const CHOICES_FORMAT: [&str; 2] = [
-    "不是每个问题一个 0/1 数组的 JSON。可以弃权的问题，数组开头多一位表示弃权；这一位是 1，其余都要是 0",
-    "expected JSON with an array of 0s and 1s for each question. If a question allows a blank vote, \
-     an extra first entry stands for that, and excludes the others",
-];
+pub(in crate::cli) fn read_choices(
+    path: &Path,
+    questions: &[Question],
+    lang: Language,
+) -> Result<Vec<Selection>, CommandError> {
+    let format = lang.pick(
+        "不是每个问题一个 0/1 数组的 JSON。可以弃权的问题，数组开头多一位表示弃权；这一位是 1，其余都要是 0",
+        "expected JSON with an array of 0s and 1s for each question. If a question allows a blank vote, \
+         an extra first entry stands for that, and excludes the others",
+    );
+    parse_choices(&files::read_text(path, lang)?, questions)
+        .ok_or_else(|| CommandError::at(path, format))
+}
 
 /// Parses one row of zeros and ones per question. If the question allows blank votes, the first
 /// value is the blank flag.
-pub(in crate::cli) fn read_choices(text: &str, questions: &[Question]) -> Option<Vec<Selection>> {
+fn parse_choices(text: &str, questions: &[Question]) -> Option<Vec<Selection>> {
     let rows: Zeroizing<Vec<Vec<u8>>> = Zeroizing::new(serde_json::from_str(text).ok()?);
     if rows.len() != questions.len() || rows.iter().flatten().any(|mark| *mark > 1) {
         return None;

@@ -6,7 +6,7 @@ mod make;
 use std::path::Path;
 
 #[cfg(feature = "service")]
-pub(super) use make::{CHOICES_FORMAT, read_choices};
+pub(super) use make::read_choices;
 use yepiao_election::archive::{Payload, Reader};
 use yepiao_election::credential::CredentialList;
 use yepiao_election::parameters::Election;

@@ -1,28 +1,27 @@
 //! `yepiao record`: adds the trustees' signatures and decryption shares to a record. The service
 //! does the same by itself.
 
+use std::error::Error;
 use std::fs::File;
 use std::io::{self, BufWriter, Read, Seek, Write as _};
-use std::path::Path;
 
 use yepiao_election::archive::{Reader, Tip, Writer};
 use yepiao_election::json;
 use yepiao_election::log::closing::Closing;
-use yepiao_election::participants::custody::{Contribution, SignedStatement};
+use yepiao_election::participants::custody::Contribution;
 use yepiao_election::record::{
     Record, RecordFormat, RecordStage, RecordWriter, ToDecrypt, files as names,
 };
 use yepiao_election::tally::PartialDecryption;
 
 use super::text::Chinese as _;
-use super::trustee::record_argument;
+use super::trustee::{record_argument, signatures};
 use super::verify::{audited, refuse_public_record};
 use super::{files, vault};
 use crate::cli::args::{group, list_paths, path_option, required_path};
 use crate::cli::prelude::*;
 
-/// The size limits for a signature and for a partial decryption.
-const MAX_SIGNATURE_BYTES: u64 = 4096;
+/// The size limit for a partial decryption.
 const MAX_DECRYPTION_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -77,7 +76,8 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
             ))
         })?;
 
-    let closing = read_signatures(matches, &request, lang)?;
+    let mismatch = lang.pick("签的是另一份声明", "this signature is for a different statement");
+    let closing = signatures::collect(matches, &request, mismatch, lang)?;
     let parts = read_partial_decryptions(matches, &request, lang)?;
     if let Some(part) =
         parts.iter().find(|part| record.container().lists(&names::strong(part.owner)))
@@ -90,23 +90,13 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     }
 
     if !parts.is_empty() || request.closing.is_some() || matches.contains_id("signature") {
-        let faults = closing.faults(&request.trustees, &request.statement);
-        if !faults.is_empty() {
-            let why = faults
-                .iter()
-                .map(|fault| fault.say(lang))
-                .collect::<Vec<_>>()
-                .join(lang.pick("；", "; "));
-            return Err(CommandError(format!(
-                "{}: {why}",
-                lang.pick("签名还不够", "not enough signatures")
-            )));
-        }
+        let heading = lang.pick("签名还不够", "not enough signatures");
+        signatures::check_enough(&closing, &request, heading, lang)?;
     }
 
     let mut out = files::NewFile::create(new, lang)?;
     let written = write(&record, request.format, &closing, &parts, out.file());
-    written.map_err(|why| CommandError::at(new, printable(&why, 300)))?;
+    written.map_err(|why| CommandError::at(new, printable(&why.to_string(), 300)))?;
     out.finish()?;
 
     let signed = closing.signatures.len();
@@ -122,29 +112,6 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     Ok(Exit::Good)
 }
 
-/// Merges the record's signatures with the new ones, keeping one per trustee.
-fn read_signatures(
-    matches: &ArgMatches,
-    request: &ToDecrypt,
-    lang: Language,
-) -> Result<Closing, CommandError> {
-    let mut all: Vec<_> =
-        request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
-    for path in list_paths(matches, "signature") {
-        let signed: SignedStatement = read(path, MAX_SIGNATURE_BYTES, lang)?;
-        if signed.statement != request.statement.to_string() {
-            let text = lang.pick("签的是另一份声明", "this signature is for a different statement");
-            return Err(CommandError::at(path, text));
-        }
-        let checked = request.statement.verify(&request.trustees, &signed.signature);
-        checked.map_err(|fault| fault.in_file(path, lang))?;
-        if all.iter().all(|known| known.owner != signed.signature.owner) {
-            all.push(signed.signature);
-        }
-    }
-    Ok(Closing::new(&request.statement, all))
-}
-
 /// Reads and verifies the partial decryptions, and sorts them by trustee.
 fn read_partial_decryptions(
     matches: &ArgMatches,
@@ -153,7 +120,7 @@ fn read_partial_decryptions(
 ) -> Result<Vec<Contribution>, CommandError> {
     let mut parts: Vec<Contribution> = Vec::new();
     for path in list_paths(matches, "part") {
-        let part: Contribution = read(path, MAX_DECRYPTION_BYTES, lang)?;
+        let part: Contribution = vault::read_canonical(path, MAX_DECRYPTION_BYTES, lang)?;
         part.check(request).map_err(|fault| fault.in_file(path, lang))?;
         if parts.iter().any(|known| known.owner == part.owner) {
             let text = lang.pick(
@@ -168,15 +135,6 @@ fn read_partial_decryptions(
     Ok(parts)
 }
 
-fn read<T: serde::Serialize + serde::de::DeserializeOwned>(
-    path: &Path,
-    max_bytes: u64,
-    lang: Language,
-) -> Result<T, CommandError> {
-    let bytes = files::as_utf8(vault::read_small(path, max_bytes, lang)?);
-    json::from_canonical(bytes.trim_ascii_end()).map_err(|fault| fault.in_file(path, lang))
-}
-
 /// Copies the record's files in order, appending the new partial decryptions to the archives. Then
 /// adds the signatures and the strong proofs.
 fn write<R: Read + Seek + Send>(
@@ -185,7 +143,7 @@ fn write<R: Read + Seek + Send>(
     closing: &Closing,
     parts: &[Contribution],
     out: &mut File,
-) -> Result<(), String> {
+) -> Result<(), Box<dyn Error>> {
     let mut writer = RecordWriter::new(BufWriter::new(out));
     let old: Vec<String> = record.container().names().map(str::to_owned).collect();
     let is_kept = |name: &str| name != names::MANIFEST && name != names::CLOSING;
@@ -202,26 +160,22 @@ fn write<R: Read + Seek + Send>(
         };
 
         let mut stream = stream()?;
-        let copied = writer.stream(name, |mut out| {
-            io::copy(&mut stream, &mut out).map_err(|error| Failed(error.to_string()))?;
+        writer.stream(name, |mut out| -> Result<(), Box<dyn Error>> {
+            io::copy(&mut stream, &mut out)?;
             let (Some(share), Some(tip)) = (share, tip) else { return Ok(()) };
             let mut archive = Writer::resume(&mut out, tip);
             for part in parts {
-                let owner = u32::try_from(part.owner).map_err(|error| Failed(error.to_string()))?;
-                let share =
-                    json::to_canonical(share(part)).map_err(|error| Failed(error.to_string()))?;
-                archive
-                    .partial_decryption(&share, owner)
-                    .map_err(|error| Failed(error.to_string()))?;
+                let owner = u32::try_from(part.owner)?;
+                let share = json::to_canonical(share(part))?;
+                archive.partial_decryption(&share, owner)?;
             }
             Ok(())
-        });
-        copied.map_err(|Failed(why)| why)?;
+        })?;
     }
 
     if !closing.signatures.is_empty() {
-        let bytes = closing.to_bytes().map_err(|error| error.to_string())?;
-        writer.file(names::CLOSING, &bytes).map_err(|error| error.to_string())?;
+        let bytes = closing.to_bytes()?;
+        writer.file(names::CLOSING, &bytes)?;
     }
     for part in parts {
         let proofs = match (format, &part.strong_people) {
@@ -232,20 +186,12 @@ fn write<R: Read + Seek + Send>(
             _ => vec![(names::strong(part.owner), &part.strong)],
         };
         for (name, proof) in proofs {
-            let bytes = json::to_canonical(proof).map_err(|error| error.to_string())?;
-            writer.file(&name, &bytes).map_err(|error| error.to_string())?;
+            let bytes = json::to_canonical(proof)?;
+            writer.file(&name, &bytes)?;
         }
     }
 
-    writer.finish().map_err(|error| error.to_string())?.flush().map_err(|error| error.to_string())
-}
-
-struct Failed(String);
-
-impl From<yepiao_election::record::RecordError> for Failed {
-    fn from(error: yepiao_election::record::RecordError) -> Self {
-        Self(error.to_string())
-    }
+    Ok(writer.finish()?.flush()?)
 }
 
 /// Finds the end of an archive, where new events are appended.

@@ -1,6 +1,6 @@
 //! `yepiao trustee check`: checks the whole record and shows what would be signed.
 
-use super::material::{arguments, with_checked_record};
+use super::material::{arguments, check_record};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -13,5 +13,5 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    with_checked_record(matches, lang, |_| Ok(Exit::Good))
+    Ok(if check_record(matches, lang)?.is_some() { Exit::Good } else { Exit::Invalid })
 }

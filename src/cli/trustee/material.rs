@@ -2,14 +2,10 @@
 //! begin here.
 
 use clap::{Arg, ArgAction, ArgMatches};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::leaf::State;
-use yepiao_election::log::loss::Loss;
-use yepiao_election::record::{
-    AuditedRecord, Edition, LaterFault, RecordReport, RecordStage, ToDecrypt,
-};
+use yepiao_election::record::{AuditedRecord, Edition, RecordReport, RecordStage, ToDecrypt};
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use crate::cli::args::{list_paths, path_argument, path_option, required_path};
@@ -18,7 +14,7 @@ use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
     address, audited, describe_losses, entries, parse_saved_note, refuse_public_record,
 };
-use crate::cli::{CommandError, Exit, vault};
+use crate::cli::{CommandError, vault};
 
 /// The size limit for a checkpoint, which allows for many cosigners.
 const MAX_CHECKPOINT_BYTES: u64 = 256 << 10;
@@ -43,80 +39,18 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
     ]
 }
 
-/// The record's log, extended by any entries passed with `--later`.
-struct KnownLog {
-    leaf_hashes: Vec<Digest>,
-    /// Whether `--later` was used.
-    grown: bool,
-    /// Whether the later entries cancel the poll.
-    cancelled: bool,
-    /// The losses that the log declares after a restore from backup.
-    losses: Vec<Loss>,
-}
-
-impl KnownLog {
-    fn of(
-        matches: &ArgMatches,
-        audited: &AuditedRecord,
-        lang: Language,
-    ) -> Result<Result<Self, LaterFault>, CommandError> {
-        let mut since = Vec::new();
-        let mut grown = false;
-        for path in list_paths(matches, "later") {
-            since
-                .extend(entries(path).map_err(|obstacle| CommandError(obstacle.line(path, lang)))?);
-            grown = true;
-        }
-
-        if !grown {
-            let leaf_hashes = audited.leaf_hashes.clone();
-            return Ok(Ok(Self {
-                leaf_hashes,
-                grown,
-                cancelled: false,
-                losses: audited.losses.clone(),
-            }));
-        }
-
-        let log = audited.grown(&since);
-        Ok(log.map(|log| Self {
-            leaf_hashes: log.leaf_hashes,
-            grown,
-            cancelled: log.state == Some(State::Cancelled),
-            losses: audited.losses.clone(),
-        }))
-    }
-
-    fn is_behind(&self, checkpoint: &Checkpoint) -> bool {
-        matches!(checkpoint.agrees_with(&self.leaf_hashes), Err(CheckpointFault::Shortened { .. }))
-    }
-
-    /// Whether a declared loss explains why this checkpoint does not match the log.
-    fn has_lost(&self, checkpoint: &Checkpoint) -> bool {
-        checkpoint.agrees_with(&self.leaf_hashes).is_err()
-            && self.losses.iter().any(|loss| loss.explains_checkpoint(checkpoint))
-    }
-
-    /// Tells the user where to download the missing entries.
-    fn download_advice(&self, origin: &str, lang: Language) -> String {
-        let address = address(origin, self.leaf_hashes.len()).unwrap_or_default();
-        format!("{}{}", lang.pick("后来的公开记录在 ", "later entries: "), printable(&address, 400))
-    }
-}
-
-/// Verifies the record and the saved checkpoints, prints the statement to sign, and calls `next`.
-/// If the record is invalid, prints the reason and returns [`Exit::Invalid`] instead.
-pub(super) fn with_checked_record(
+/// Verifies the record and the saved checkpoints, and prints the statement to sign. If the record
+/// is invalid, prints the reason and returns `None` instead.
+pub(super) fn check_record(
     matches: &ArgMatches,
     lang: Language,
-    next: impl FnOnce(&ToDecrypt) -> Result<Exit, CommandError>,
-) -> Result<Exit, CommandError> {
+) -> Result<Option<ToDecrypt>, CommandError> {
     match Material::read(matches, lang) {
         Ok(material) => {
             print(&wrap_prose(&material.shown(lang)), lang)?;
-            next(&material.request)
+            Ok(Some(material.request))
         }
-        Err(MaterialError::Wrong) => Ok(Exit::Invalid),
+        Err(MaterialError::Wrong) => Ok(None),
         Err(MaterialError::Unusable(unusable)) => Err(unusable),
     }
 }
@@ -150,9 +84,16 @@ impl Material {
         let path = required_path(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
         refuse_public_record(path, &audited, lang)?;
-        let known = KnownLog::of(matches, &audited, lang)?;
+
+        let later_paths = list_paths(matches, "later");
+        let mut since = Vec::new();
+        for path in &later_paths {
+            since
+                .extend(entries(path).map_err(|obstacle| CommandError(obstacle.line(path, lang)))?);
+        }
+        let grown = (!later_paths.is_empty()).then(|| audited.grown(&since));
         let warnings = describe_losses(&audited, Edition::Full, lang);
-        let AuditedRecord { report, decryption, .. } = audited;
+        let AuditedRecord { report, decryption, leaf_hashes, losses, .. } = audited;
 
         let reject = |text: &str| {
             print_error(&format!("{}: {text}", shown(path)));
@@ -182,61 +123,54 @@ impl Material {
             )));
         };
 
-        let known = known.map_err(|fault| reject(&fault.say(lang)))?;
-        if known.cancelled {
+        let grown = grown.transpose().map_err(|fault| reject(&fault.say(lang)))?;
+        if grown.as_ref().is_some_and(|log| log.state == Some(State::Cancelled)) {
             return Err(reject(lang.pick(
                 "本次表决后来已取消，不开票",
                 "the poll has since been cancelled, so there is nothing to decrypt",
             )));
         }
 
+        let leaf_hashes = grown.as_ref().map_or(&leaf_hashes, |log| &log.leaf_hashes);
         let mut matching_checkpoints = 0_usize;
         for file in list_paths(matches, "checkpoint") {
             let bytes = vault::read_small(file, MAX_CHECKPOINT_BYTES, lang)?;
-            let checked =
-                request.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {
-                    let note = parse_saved_note(&bytes).map_err(|fault| fault.say(lang))?;
-                    let (checkpoint, _) =
-                        Checkpoint::open(&note, &key, &[]).map_err(|fault| fault.say(lang))?;
-                    Ok(checkpoint)
-                });
-
-            if checked.as_ref().is_ok_and(|checkpoint| known.has_lost(checkpoint)) {
-                print_error(&format!("{}: {}", shown(file), lang.pick(
-                    "这份防改码签名以后，服务器从备份恢复过，丢了记录；公开记录写明了。请先问清楚：丢了票的业主有没有重新投",
-                    "the log says that the service was restored from a backup and lost entries \
-                     after this checkpoint was signed. First ask whether the affected owners \
-                     have voted again",
-                )));
-                continue;
-            }
-
-            // A newer checkpoint cannot be compared with the record without the later entries.
-            if checked.as_ref().is_ok_and(|checkpoint| !known.grown && known.is_behind(checkpoint))
-            {
-                print_error(&format!(
-                    "{}: {}",
-                    shown(file),
-                    known.download_advice(&request.opening.origin, lang)
-                ));
-                return Err(reject(lang.pick(
-                    "防改码是档案做好以后签的，还不能比对，先不要签名；请下载后来的公开记录，加 --later 再来",
-                    "the checkpoint is newer than the record, so do not sign yet. Download the \
-                     later entries and pass them with --later",
-                )));
-            }
-
-            let checked = checked.and_then(|checkpoint| {
-                checkpoint.agrees_with(&known.leaf_hashes).map_err(|fault| fault.say(lang))
-            });
-            if let Err(why) = checked {
-                print_error(&format!("{}: {}", shown(file), printable(&why, 400)));
-                return Err(reject(lang.pick(
+            let report_fault = |text: &str| print_error(&format!("{}: {text}", shown(file)));
+            let contradict = |why: &str| {
+                report_fault(&printable(why, 400));
+                reject(lang.pick(
                     "档案与您保存的防改码不符，不要签名；请告诉其他保管人和监督人",
                     "the record contradicts your saved checkpoint, so do not sign. Tell the other trustees and the supervisor",
-                )));
+                ))
+            };
+
+            let key = request.opening.log_key().map_err(|fault| contradict(&fault.to_string()))?;
+            let note = parse_saved_note(&bytes).map_err(|fault| contradict(&fault.say(lang)))?;
+            let (checkpoint, _) =
+                Checkpoint::open(&note, &key, &[]).map_err(|fault| contradict(&fault.say(lang)))?;
+
+            match checkpoint.agrees_with(leaf_hashes) {
+                Ok(()) => matching_checkpoints = matching_checkpoints.saturating_add(1),
+                Err(_) if losses.iter().any(|loss| loss.explains_checkpoint(&checkpoint)) => {
+                    report_fault(lang.pick("这份防改码签名以后，服务器从备份恢复过，丢了记录；公开记录写明了。请先问清楚：丢了票的业主有没有重新投",
+                    "the log says that the service was restored from a backup and lost entries \
+                     after this checkpoint was signed. First ask whether the affected owners \
+                     have voted again"));
+                }
+
+                // A newer checkpoint cannot be compared with the record without the later entries.
+                Err(CheckpointFault::Shortened { .. }) if grown.is_none() => {
+                    let url =
+                        address(&request.opening.origin, leaf_hashes.len()).unwrap_or_default();
+                    let heading = lang.pick("后来的公开记录在 ", "later entries: ");
+                    report_fault(&format!("{heading}{}", printable(&url, 400)));
+                    return Err(reject(lang.pick(
+                    "防改码是档案做好以后签的，还不能比对，先不要签名；请下载后来的公开记录，加 --later 再来",
+                    "the checkpoint is newer than the record, so do not sign yet. Download the \
+                     later entries and pass them with --later")));
+                }
+                Err(fault) => return Err(contradict(&fault.say(lang))),
             }
-            matching_checkpoints = matching_checkpoints.saturating_add(1);
         }
 
         Ok(Self { request, report, matching_checkpoints, warnings })
@@ -258,22 +192,12 @@ impl Material {
             Language::English => format!("The record is valid: {name} ({uuid})\n"),
         };
         if let Some(part) = &report.participation {
-            text.push_str(&match lang {
-                Language::Chinese => {
-                    format!(
-                        "有权表决：{}\n参加表决：{}\n",
-                        format_weight(part.entitled, lang),
-                        format_weight(part.took_part, lang)
-                    )
-                }
-                Language::English => {
-                    format!(
-                        "Eligible:  {}\nTook part: {}\n",
-                        format_weight(part.entitled, lang),
-                        format_weight(part.took_part, lang)
-                    )
-                }
-            });
+            let entitled = format_weight(part.entitled, lang);
+            let took_part = format_weight(part.took_part, lang);
+            text.push_str(&lang.select([
+                format!("有权表决：{entitled}\n参加表决：{took_part}\n"),
+                format!("Eligible:  {entitled}\nTook part: {took_part}\n"),
+            ]));
         }
 
         text.push_str(&match lang {

@@ -11,6 +11,7 @@ mod key;
 mod keygen;
 mod material;
 mod sign;
+pub(super) mod signatures;
 
 pub(super) use material::record_argument;
 

@@ -4,12 +4,10 @@
 //! phone. This stops an attacker from getting two tallies decrypted by showing the trustees
 //! different records. The key is then locked to the statement before it signs.
 
-use std::path::Path;
-
 use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
-use super::material::{arguments, with_checked_record};
+use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument};
 use crate::cli::args::{flag, option, optional_text, path_option, required_path};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
@@ -50,20 +48,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let key_path = required_path(matches, "key")?;
     let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
-    with_checked_record(matches, lang, |request| match compare_digits(request, matches, lang)? {
-        Some(exit) => Ok(exit),
-        None => sign(request, key_path, out, matches, lang),
-    })
-}
+    let Some(request) = &check_record(matches, lang)? else { return Ok(Exit::Invalid) };
+    if let Some(exit) = compare_digits(request, matches, lang)? {
+        return Ok(exit);
+    }
 
-/// Locks the key to the statement, then writes the signature to `out`.
-fn sign(
-    request: &ToDecrypt,
-    key_path: &Path,
-    out: &Path,
-    matches: &ArgMatches,
-    lang: Language,
-) -> Result<Exit, CommandError> {
     let key = Key::open(key_path, matches, lang)?;
     print_error(backup_warning(lang));
     let signature = key.locked(request)?.sign(request)?;

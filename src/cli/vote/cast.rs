@@ -84,37 +84,39 @@ pub(super) fn save_and_verify_receipt(
         NewFile::with_content(path, text.as_bytes(), lang)?.finish()?;
     }
 
-    let invalid_receipt = |what: &dyn std::fmt::Display| {
-        CommandError(format!(
-            "{}: {what}",
-            lang.pick(
-                "回执不对，请保留并告诉计票人",
-                "the receipt is invalid; save it and report this to the tellers"
-            )
-        ))
-    };
-    let note = Note::parse(text.as_bytes()).map_err(|fault| invalid_receipt(&fault))?;
-    let key = poll.opening.receipt_key().map_err(|fault| invalid_receipt(&fault))?;
-    let receipt =
-        Receipt::open(&note, &key, poll.election.phi()).map_err(|fault| invalid_receipt(&fault))?;
+    let heading = lang.pick(
+        "回执不对，请保留并告诉计票人",
+        "the receipt is invalid; save it and report this to the tellers",
+    );
+    verify_receipt(client, poll, text, tracker, lang)
+        .map_err(|fault| CommandError(format!("{heading}: {fault}")))
+}
+
+fn verify_receipt(
+    client: &Client,
+    poll: &Poll,
+    text: &str,
+    tracker: &str,
+    lang: Language,
+) -> Result<bool, Box<dyn std::error::Error>> {
+    let note = Note::parse(text.as_bytes())?;
+    let key = poll.opening.receipt_key()?;
+    let receipt = Receipt::open(&note, &key, poll.election.phi())?;
     if !note.text().lines().any(|line| line == tracker) {
-        return Err(invalid_receipt(&lang.pick("是另一张选票的", "belongs to another ballot")));
+        return Err(lang.pick("是另一张选票的", "belongs to another ballot").into());
     }
 
     // The receipt is valid even if the log is unreachable, and can be checked against it later.
     let Some(head) = with_retries(|| client.get("log/checkpoint")) else { return Ok(false) };
-    let head = Note::parse(head.as_bytes()).map_err(|fault| invalid_receipt(&fault))?;
-    let log = poll.opening.log_key().map_err(|fault| invalid_receipt(&fault))?;
-    let (checkpoint, _) =
-        Checkpoint::open(&head, &log, &[]).map_err(|fault| invalid_receipt(&fault))?;
+    let head = Note::parse(head.as_bytes())?;
+    let log = poll.opening.log_key()?;
+    let (checkpoint, _) = Checkpoint::open(&head, &log, &[])?;
 
     let Some(hashes) = with_retries(|| proof(client, receipt.leaf.index, checkpoint.size)) else {
         return Ok(false);
     };
     // A malformed response is treated as an empty proof.
-    receipt
-        .verify_in(&checkpoint, &hashes.unwrap_or_default())
-        .map_err(|fault| invalid_receipt(&fault))?;
+    receipt.verify_in(&checkpoint, &hashes.unwrap_or_default())?;
     Ok(true)
 }
 

@@ -17,7 +17,7 @@ use chacha20::ChaCha20Rng;
 use link::Link;
 use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
-use session::Slip;
+use session::{Slip, string_field};
 use yepiao_crypto::group::{Point, Scalar};
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::seed::Seed;
@@ -30,9 +30,9 @@ use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
 
-use super::ballot::{CHOICES_FORMAT, read_choices};
+use super::ballot::read_choices;
 use super::client::Client;
-use super::files::{self, NewFile};
+use super::files::NewFile;
 use super::text::Chinese as _;
 use super::{random, vault};
 use crate::cli::args::{flag, option, optional_path, path_option};
@@ -176,20 +176,18 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     warn_about_struck_candidates(&polls.get(&link.poll)?, lang);
     let selections: Vec<Selection> = match matches.get_one::<PathBuf>("choices") {
         None => ask::choices(questions, lang)?,
-        Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
-            let what = lang.select(CHOICES_FORMAT);
-            CommandError::at(path, what)
-        })?,
+        Some(path) => read_choices(path, questions, lang)?,
     };
 
     let token = if let Some(key) = &registration_key {
-        session::present_registration(&client, &session, key.trim())?
+        let body = json!({ "session": session.secret.as_str(), "passes": [key.trim()] });
+        session::exchange(&client, "check", &body)?
     } else {
         let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
         session::verify_identity(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?
     };
 
-    let ballot = make_ballot(&poll.election, &secret, &selections, &mut rng, lang)?;
+    let ballot = make_ballot(&Sealer::new(&poll.election), &secret, &selections, &mut rng, lang)?;
     let hints = (!matches.get_flag("compact"))
         .then(|| Hints::of_ballot(&poll.election, &ballot))
         .transpose();
@@ -198,29 +196,25 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     let tracker = tracker(&ballot);
 
     let answer = cast::cast(&client, &token, &body, &tracker, lang)?;
-    let receipt = read_receipt(&answer);
+    let receipt = string_field(&answer, "receipt");
     let in_log = cast::save_and_verify_receipt(&client, &poll, &receipt, &tracker, path, lang)?;
     Ok(Outcome { status: Status::Cast, tracker, receipt, in_log })
 }
 
 /// Encrypts the choices, and signs the ballot with the credential's secret.
-fn make_ballot(
-    election: &Election,
+pub(super) fn make_ballot(
+    sealer: &Sealer<'_>,
     secret: &Scalar,
     selections: &[Selection],
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Vec<u8>, CommandError> {
     let credential = Point::generator_times(secret);
-    let sealed = Sealer::new(election).seal(&credential, selections, Seed::random(rng));
+    let sealed = sealer.seal(&credential, selections, Seed::random(rng));
     let sealed = sealed.map_err(|fault| CommandError(fault.say(lang)))?;
 
     let ballot = sealed.sign(secret, rng).and_then(|ballot| to_canonical(&ballot));
     ballot.map_err(|fault| CommandError(fault.say(lang)))
-}
-
-fn read_receipt(answer: &Value) -> String {
-    answer.get("receipt").and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
 /// Fetches the receipt of the last ballot that was cast with the slip. Casts nothing.
@@ -236,7 +230,7 @@ fn fetch_lost_receipt(
         CommandError::new(lang.pick("公开记录里没有这张选票", "the log has no such ballot"))
     })?;
 
-    let receipt = read_receipt(&answer);
+    let receipt = string_field(&answer, "receipt");
     let in_log = cast::save_and_verify_receipt(client, poll, &receipt, tracker, path, lang)?;
     Ok(Outcome { status: Status::AlreadyCast, tracker: tracker.to_owned(), receipt, in_log })
 }

@@ -43,8 +43,18 @@ pub(in crate::cli) struct Session {
     pub(in crate::cli) is_blocked: bool,
 }
 
-fn string_field(value: &Value, name: &str) -> String {
+pub(super) fn string_field(value: &Value, name: &str) -> String {
     value.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
+}
+
+/// Posts the second factor, and returns the token for casting.
+pub(in crate::cli) fn exchange(
+    client: &Client,
+    step: &str,
+    body: &Value,
+) -> Result<Zeroizing<String>, RequestError> {
+    let token = client.post(&format!("cast-sessions/{step}"), body, None)?;
+    Ok(Zeroizing::new(string_field(&token, "access_token")))
 }
 
 /// Fetches a nonce and returns it with a proof of possession of the credential.
@@ -93,18 +103,6 @@ pub(in crate::cli) fn begin(
     })
 }
 
-/// Completes the second factor with the key of an approved registration. Returns the token for
-/// casting.
-pub(super) fn present_registration(
-    client: &Client,
-    session: &Session,
-    key: &str,
-) -> Result<Zeroizing<String>, RequestError> {
-    let body = json!({ "session": session.secret.as_str(), "passes": [key] });
-    let token = client.post("cast-sessions/check", &body, None)?;
-    Ok(Zeroizing::new(string_field(&token, "access_token")))
-}
-
 /// Completes the second factor, using the chosen ID method or the first one that the poll accepts.
 /// Returns the token for casting.
 pub(super) fn verify_identity(
@@ -118,13 +116,10 @@ pub(super) fn verify_identity(
 ) -> Result<Zeroizing<String>, VoteError> {
     let accepts = |level: &str| session.levels.iter().any(|known| known == level);
     let is_official_only = session.levels.as_slice() == ["official"];
+    let request = |path| client.post(path, &json!({ "session": session.secret.as_str() }), None);
 
     if chosen == Some("official") || (chosen.is_none() && is_official_only) {
-        let sent = client.post(
-            "cast-sessions/official",
-            &json!({ "session": session.secret.as_str() }),
-            None,
-        )?;
+        let sent = request("cast-sessions/official")?;
         let what = lang.pick(
             "请业主本人在浏览器里打开这个网址，认证以后这里会继续",
             "open this link in a browser, then return here to continue",
@@ -134,19 +129,14 @@ pub(super) fn verify_identity(
     }
 
     if accepts("sms") && chosen.is_none() {
-        match client.post(
-            "cast-sessions/code",
-            &json!({ "session": session.secret.as_str() }),
-            None,
-        ) {
+        match request("cast-sessions/code") {
             Ok(sent) => {
                 print_error(&build_code_prompt(&sent, lang));
 
                 let typed = ask::line(lang)?;
                 let body = json!({ "session": session.secret.as_str(), "level": "sms", "challenge": string_field(&sent, "challenge"),
                     "typed": typed.as_str() });
-                let token = client.post("cast-sessions/confirm", &body, None)?;
-                return Ok(Zeroizing::new(string_field(&token, "access_token")));
+                return Ok(exchange(client, "confirm", &body)?);
             }
             // Fall back to confirmation by a staff member.
             Err(refused) if refused.code == "voter_has_no_phone" && accepts("witness") => {
@@ -178,13 +168,10 @@ pub(super) fn verify_identity(
         return Err(VoteError::new(what));
     }
 
-    let body = json!({
-        "session": session.secret.as_str(),
-        "level": "digits",
-        "typed": ask_digits(lang)?.as_str()
-    });
-    let token = client.post("cast-sessions/confirm", &body, None)?;
-    Ok(Zeroizing::new(string_field(&token, "access_token")))
+    print_error(lang.pick("证件号码的后四位：", "the last four characters of the ID number:"));
+    let typed = ask::line(lang)?;
+    let body = json!({ "session": session.secret.as_str(), "level": "digits", "typed": *typed });
+    Ok(exchange(client, "confirm", &body)?)
 }
 
 /// Asks for the SMS code, and says when to expect it.
@@ -214,11 +201,6 @@ fn build_code_prompt(sent: &Value, lang: Language) -> String {
     }
 }
 
-fn ask_digits(lang: Language) -> Result<Zeroizing<String>, CommandError> {
-    print_error(lang.pick("证件号码的后四位：", "the last four characters of the ID number:"));
-    ask::line(lang)
-}
-
 /// Gets the token for casting. It fails with `not_recognised` until the voter is confirmed.
 pub(in crate::cli) fn fetch_token(
     client: &Client,
@@ -234,8 +216,7 @@ pub(in crate::cli) fn fetch_token(
         "nonce": nonce,
         "proof": proof
     });
-    let token = client.post("cast-sessions/token", &body, None)?;
-    Ok(Zeroizing::new(string_field(&token, "access_token")))
+    exchange(client, "token", &body)
 }
 
 /// Waits until a witness or a real-name service has confirmed the voter's identity.

@@ -3,22 +3,19 @@
 
 use std::fmt::Display;
 
-use chacha20::ChaCha20Rng;
 use rayon::ThreadPoolBuilder;
 use rayon::prelude::*;
 use serde_json::json;
-use yepiao_crypto::group::{Point, Scalar};
-use yepiao_crypto::seed::Seed;
+use yepiao_crypto::group::Point;
 use yepiao_election::ballot::make::{Sealer, Selection};
-use yepiao_election::json::to_canonical;
 use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
 
-use super::api::text;
 use super::slips::Slip;
 use super::stage::{SmsCode, Stage};
 use crate::cli::client::Client;
 use crate::cli::vote::link::Link;
+use crate::cli::vote::make_ballot;
 use crate::cli::vote::session::{self, Session};
 use crate::cli::{CommandError, random};
 
@@ -121,7 +118,7 @@ impl Booth<'_> {
             }
         };
 
-        let ballot = self.encrypt(&credential, &secret, &voter.choices, rng)?;
+        let ballot = make_ballot(&self.sealer, &secret, &voter.choices, rng, stage.lang)?;
         let body = json!({ "ballot": String::from_utf8_lossy(&ballot) });
         client.post("ballots", &body, Some(&token))?;
         Ok(true)
@@ -140,19 +137,6 @@ impl Booth<'_> {
 
         let answer =
             json!({ "session": session, "level": "sms", "challenge": challenge, "typed": code });
-        let confirmed = self.client.post("cast-sessions/confirm", &answer, None)?;
-        Ok(Zeroizing::new(text(&confirmed, "access_token")))
-    }
-
-    fn encrypt(
-        &self,
-        credential: &Point,
-        secret: &Scalar,
-        choices: &[Selection],
-        rng: &mut ChaCha20Rng,
-    ) -> Result<Vec<u8>, CommandError> {
-        let sealed = self.sealer.seal(credential, choices, Seed::random(rng)).map_err(to_error)?;
-
-        sealed.sign(secret, rng).and_then(|ballot| to_canonical(&ballot)).map_err(to_error)
+        Ok(session::exchange(&self.client, "confirm", &answer)?)
     }
 }
