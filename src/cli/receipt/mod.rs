@@ -32,12 +32,12 @@ use yepiao_election::parameters::Election;
 use yepiao_election::record::files::MANIFEST;
 
 use super::files::{as_link, as_utf8};
-use super::terminal::{json_line, wrap_hanging};
+use super::terminal::json_line;
 use super::text::Chinese;
 use super::vault::read_small;
 use super::verify::{
-    BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
-    parse_saved_note, read_note,
+    OTHER_POLL, ReceiptAudit, audit_receipt, check, describe_matching_checkpoint, names_other_poll,
+    parse_saved_note, read_note, write_conclusion,
 };
 use crate::cli::args::{
     flag, option, optional_path, optional_text, path_argument, path_option, required_path,
@@ -82,6 +82,7 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 /// The results of checking a receipt.
+#[derive(Default)]
 struct Findings {
     /// The name of each check, whether it passed, and its message.
     steps: Vec<(&'static str, bool, String)>,
@@ -93,10 +94,6 @@ struct Findings {
 }
 
 impl Findings {
-    const fn new() -> Self {
-        Self { steps: Vec::new(), receipt: None, log_checked: false, is_other_poll: false }
-    }
-
     fn passed(&self) -> bool {
         self.steps.iter().all(|(_, passed, _)| *passed)
     }
@@ -297,7 +294,7 @@ impl Inputs<'_> {
 
     /// Checks the receipt offline, against the files in a folder.
     fn check_with_folder(&self, folder: &Path) -> Result<Findings, CommandError> {
-        let mut findings = Findings::new();
+        let mut findings = Findings::default();
         let read = |name| read_small(&folder.join(name), MAX_FILE_BYTES, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
         self.check_signature(&mut findings, &anchor)?;
@@ -320,7 +317,7 @@ impl Inputs<'_> {
 
     /// Verifies the whole record, then checks the receipt against it.
     fn check_with_record(&self, record: &Path) -> Result<Findings, CommandError> {
-        let mut findings = Findings::new();
+        let mut findings = Findings::default();
         let lang = self.lang;
         if let Some(path) = self.proof {
             return Err(self.unusable(
@@ -349,12 +346,7 @@ impl Inputs<'_> {
         findings.steps.push((lang.pick("选举档案", "Record"), is_record_valid, words.to_owned()));
 
         if let Some(outcome) = checkpoint {
-            let words = |checkpoint: &Checkpoint| match lang {
-                Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => {
-                    format!("matches the first {} entries of the log", checkpoint.size)
-                }
-            };
+            let words = |checkpoint: &Checkpoint| describe_matching_checkpoint(checkpoint, lang);
             findings.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }
 
@@ -382,46 +374,35 @@ fn tracker(receipt: &Receipt) -> String {
 fn to_text(findings: &Findings, lang: Language) -> String {
     let mut text = String::new();
     for (name, passed, words) in &findings.steps {
-        text.push_str(&check(
-            lang,
-            if *passed { Status::Passed } else { Status::Failed },
-            name,
-            words,
-        ));
+        let status = if *passed { Status::Passed } else { Status::Failed };
+        text.push_str(&check(lang, status, name, words));
     }
 
-    let sentence = match (&findings.receipt, lang) {
-        (Some(receipt), Language::Chinese) if findings.passed() => {
+    let sentence = match &findings.receipt {
+        Some(receipt) if findings.passed() => {
+            let [zh, en] = if findings.log_checked {
+                ["，并且在公开记录里", ", and its ballot stands in the log"]
+            } else {
+                [
+                    "；公开记录没有查（要给 --checkpoint 和 --proof）",
+                    "; the log was not checked (pass --checkpoint and --proof)",
+                ]
+            };
             let tracker = tracker(receipt);
-            let log = if findings.log_checked {
-                "，并且在公开记录里"
-            } else {
-                "；公开记录没有查（要给 --checkpoint 和 --proof）"
-            };
-            format!("这份回执是真的{log}。查票码 {tracker}。")
+            [
+                format!("这份回执是真的{zh}。查票码 {tracker}。"),
+                format!("The receipt is genuine{en}. Tracker: {tracker}"),
+            ]
         }
-        (Some(receipt), Language::English) if findings.passed() => {
-            let log = if findings.log_checked {
-                ", and its ballot stands in the log"
-            } else {
-                "; the log was not checked (pass --checkpoint and --proof)"
-            };
-            format!("The receipt is genuine{log}. Tracker: {}", tracker(receipt))
-        }
-        _ if findings.is_other_poll => lang.select(OTHER_POLL).to_owned(),
-        (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
-        (_, Language::English) => {
+        _ if findings.is_other_poll => OTHER_POLL.map(String::from),
+        _ => [
+            "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
             "Verification failed. Keep the receipt and this output, and file an objection."
-                .to_owned()
-        }
+                .to_owned(),
+        ],
     };
 
-    let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
-    text.push_str(&format!(
-        "{}\n",
-        paint(if findings.passed() { GOOD } else { BAD }, lines.trim_end())
-    ));
-    text
+    text + &write_conclusion(&lang.select(sentence), findings.passed(), lang)
 }
 
 fn to_json(findings: &Findings) -> String {

@@ -37,7 +37,7 @@ impl Inputs<'_> {
         })?;
 
         let client = &Client::new(format!("{origin}/api/v1/public/polls/{poll}"), self.lang);
-        let mut findings = Findings::new();
+        let mut findings = Findings::default();
         let opening = client.get(&format!("opening/{OPENING}"))?;
         let election = client.get(&format!("opening/{ELECTION}"))?;
         let anchor = self.anchor(

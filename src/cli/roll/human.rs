@@ -7,7 +7,7 @@ use std::path::Path;
 use yepiao_assembly::roll_import::{
     Correction, Field, Note, Preview, Repair, RowCode, RowPosition, Topic, Waiting, discreet_name,
 };
-use yepiao_election::language::Language;
+use yepiao_election::language::{Language, Text};
 use yepiao_election::roll::{Finding, Roll, UnitUse};
 use yepiao_election::weight::SquareMetres;
 
@@ -101,9 +101,8 @@ impl Page<'_> {
                 layout.columns.iter().filter(|column| column.field != Some(Field::Ignored));
             let columns: Vec<String> = columns
                 .map(|column| {
-                    let field = column.field.map_or(lang.pick("？", "?"), |field| match lang {
-                        Language::Chinese => field.title(),
-                        Language::English => field.key(),
+                    let field = column.field.map_or(lang.pick("？", "?"), |field| {
+                        lang.select([field.title(), field.key()])
                     });
                     format!("{}={field}", column.letter)
                 })
@@ -117,22 +116,17 @@ impl Page<'_> {
             [UnitUse::Residential, UnitUse::Shop, UnitUse::Parking, UnitUse::Storage].map(count);
         let total = self.roll.total();
         let area = SquareMetres(total.area);
-        text.push_str(&match lang {
-            Language::Chinese => wrap_hanging(
-                "可用：",
-                &format!(
-                    "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
-                    total.people
-                ),
+        let accepted = lang.select([
+            format!(
+                "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
+                total.people
             ),
-            Language::English => wrap_hanging(
-                "In: ",
-                &format!(
-                    "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
-                    total.people
-                ),
+            format!(
+                "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
+                total.people
             ),
-        });
+        ]);
+        text.push_str(&wrap_hanging(lang.pick("可用：", "In: "), &accepted));
         text
     }
 
@@ -245,69 +239,58 @@ impl Page<'_> {
             for correction in corrections.iter().take(EXAMPLES) {
                 let from = printable(&correction.from, MAX_CELL_CHARS);
                 let to = printable(&correction.to, MAX_CELL_CHARS);
-                text.push_str(&wrap_hanging(
-                    "    ",
-                    &format!(
-                        "{}{}“{from}” → “{to}”",
-                        self.format_position(correction.at),
-                        self.lang.pick("：", ": ")
-                    ),
-                ));
+                let place = self.format_position(correction.at);
+                let colon = self.lang.pick("：", ": ");
+                text.push_str(&wrap_hanging("    ", &format!("{place}{colon}“{from}” → “{to}”")));
             }
         }
         text
     }
 
+    fn describe_finding(&self, finding: &Finding) -> Option<Text<String>> {
+        let list_units = |voter| units_of(self.roll, voter).join("、");
+        Some(match finding {
+            Finding::PartialOverlap { voters, shared } => {
+                let names: Vec<String> = shared.iter().map(|name| discreet_name(name)).collect();
+                let names = names.join("、");
+                let [first, second] = voters.map(list_units);
+                [
+                    format!(
+                        "{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"
+                    ),
+                    format!(
+                        "{first} and {second} share some owners ({names}) but count as \
+                         two voters; please record a decision"
+                    ),
+                ]
+            }
+            Finding::SeveralDevelopers { .. } => [
+                "标为未售的房屋有几个建设单位：请核对".to_owned(),
+                "the unsold units list more than one developer; please check".to_owned(),
+            ],
+            Finding::RepresentativesDiffer { voter, .. } => {
+                let units = list_units(*voter);
+                [
+                    format!("{units} 写了几位表决代表：只能有一位"),
+                    format!("{units} list several representatives, but only one is allowed"),
+                ]
+            }
+            Finding::RepresentativeMissing { voter } => {
+                let units = list_units(*voter);
+                [
+                    format!("{units} 由几人共有，没有写表决代表"),
+                    format!("{units} has several owners and no representative"),
+                ]
+            }
+            // These are already confirmed or carry no vote, so only the JSON report lists them.
+            Finding::Unidentified { .. } | Finding::OnlyUncountedUnits { .. } => return None,
+        })
+    }
+
     fn render_findings(&self) -> String {
         let mut lines = Vec::new();
         for finding in self.roll.findings() {
-            match (finding, self.lang) {
-                (Finding::PartialOverlap { voters, shared }, lang) => {
-                    let names: Vec<String> =
-                        shared.iter().map(|name| discreet_name(name)).collect();
-                    let units = voters.map(|voter| units_of(self.roll, voter).join("、"));
-                    let [first, second] = units;
-                    let names = names.join("、");
-                    lines.push(match lang {
-                        Language::Chinese => format!(
-                            "{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"
-                        ),
-                        Language::English => {
-                            format!(
-                                "{first} and {second} share some owners ({names}) but count as \
-                                 two voters; please record a decision"
-                            )
-                        }
-                    });
-                }
-                (Finding::SeveralDevelopers { .. }, lang) => lines.push(
-                    lang.pick(
-                        "标为未售的房屋有几个建设单位：请核对",
-                        "the unsold units list more than one developer; please check",
-                    )
-                    .to_owned(),
-                ),
-                (Finding::RepresentativesDiffer { voter, .. }, lang) => {
-                    let units = units_of(self.roll, *voter).join("、");
-                    lines.push(match lang {
-                        Language::Chinese => format!("{units} 写了几位表决代表：只能有一位"),
-                        Language::English => {
-                            format!("{units} list several representatives, but only one is allowed")
-                        }
-                    });
-                }
-                (Finding::RepresentativeMissing { voter }, lang) => {
-                    let units = units_of(self.roll, *voter).join("、");
-                    lines.push(match lang {
-                        Language::Chinese => format!("{units} 由几人共有，没有写表决代表"),
-                        Language::English => {
-                            format!("{units} has several owners and no representative")
-                        }
-                    });
-                }
-                // These are already confirmed or carry no vote, so only the JSON report lists them.
-                (Finding::Unidentified { .. } | Finding::OnlyUncountedUnits { .. }, _) => {}
-            }
+            lines.extend(self.describe_finding(finding).map(|line| self.lang.select(line)));
         }
 
         let mut text = String::new();
@@ -322,16 +305,8 @@ impl Page<'_> {
 
     fn render_notes(&self) -> String {
         let line = |note: &Note| {
-            wrap_hanging(
-                if note.check { "! " } else { "  " },
-                &printable(
-                    match self.lang {
-                        Language::Chinese => &note.zh,
-                        Language::English => &note.en,
-                    },
-                    600,
-                ),
-            )
+            let text = printable(self.lang.select([&note.zh, &note.en]), 600);
+            wrap_hanging(if note.check { "! " } else { "  " }, &text)
         };
         let lines: String = self.preview.notes().into_iter().map(line).collect();
         if lines.is_empty() {

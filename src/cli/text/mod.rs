@@ -29,11 +29,11 @@ use std::fmt::Display;
 use std::path::Path;
 
 pub(crate) use check::{meaning, name};
-pub(crate) use limits::LIMITS;
+pub(crate) use limits::{Limit, RECORD_LIMITS, list_archive_limits};
 pub(crate) use log::state_word;
-pub(crate) use outcome::{conclusion, sign, stage, word};
+pub(crate) use outcome::{conclusion, is_failure, sign, stage, word};
 pub(crate) use record::{
-    RECORD_LIMITS, record_check, record_conclusion, record_meaning, record_stage, record_stage_code,
+    record_check, record_conclusion, record_meaning, record_stage, record_stage_code,
 };
 pub(crate) use roll_import::{repaired, waits};
 use yepiao_crypto::group::NotAPoint;

@@ -2,7 +2,7 @@
 //! report.
 
 use yepiao_election::audit::{Report, Stage, Status};
-use yepiao_election::language::Language;
+use yepiao_election::language::{Language, Text};
 
 use super::record::redownload_advice;
 
@@ -14,6 +14,19 @@ pub(crate) const fn sign(status: Status) -> &'static str {
         Status::NotReached => "–",
         Status::Impossible => "?",
     }
+}
+
+pub(crate) const fn is_failure(status: Status) -> bool {
+    matches!(status, Status::Failed | Status::Impossible)
+}
+
+/// Says how many checks of a `file` or `record` have failed.
+pub(super) fn describe_failures([zh, en]: Text, count: usize, lang: Language) -> String {
+    let checks = if count == 1 { "check" } else { "checks" };
+    lang.select([
+        format!("这份{zh}有问题：{count} 项检查没有通过，里面的数字不能采信。"),
+        format!("This {en} is not valid: {count} {checks} failed. Do not rely on its numbers."),
+    ])
 }
 
 /// A check's outcome in a word.
@@ -59,22 +72,8 @@ pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
         return text.to_owned();
     }
     if !report.is_valid() {
-        let bad = report
-            .checks
-            .iter()
-            .filter(|ran| matches!(ran.status, Status::Failed | Status::Impossible))
-            .count();
-        let first = match lang {
-            Language::Chinese => {
-                format!("这份文件有问题：{bad} 项检查没有通过，里面的数字不能采信。")
-            }
-            Language::English if bad == 1 => {
-                "This file is not valid: 1 check failed. Do not rely on its numbers.".to_owned()
-            }
-            Language::English => {
-                format!("This file is not valid: {bad} checks failed. Do not rely on its numbers.")
-            }
-        };
+        let bad = report.checks.iter().filter(|ran| is_failure(ran.status)).count();
+        let first = describe_failures(["文件", "file"], bad, lang);
         return format!("{first}{}", redownload_advice(lang));
     }
     let text = match report.stage {

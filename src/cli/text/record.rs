@@ -1,9 +1,10 @@
-//! The wording for the checks, the poll's stage, the limitations and the conclusion in a record's
-//! report.
+//! The wording for the checks, the poll's stage and the conclusion in a record's report.
 
-use yepiao_election::audit::{Report, Status};
+use yepiao_election::audit::Report;
 use yepiao_election::language::Language;
 use yepiao_election::record::{Edition, RecordCheck, RecordReport, RecordStage};
+
+use super::outcome::{describe_failures, is_failure};
 
 /// A check's display name.
 pub(crate) const fn record_check(
@@ -146,93 +147,6 @@ pub(crate) const fn record_stage_code(stage: RecordStage) -> &'static str {
     }
 }
 
-/// A property that a record cannot prove.
-#[derive(Debug, Clone, Copy)]
-pub(crate) enum RecordLimit {
-    /// A record cannot reveal a ballot that was never logged, or a different log shown to others.
-    Omitted,
-    /// A record cannot prove that the roll is correct.
-    Roll,
-    /// A record cannot show who held the credentials.
-    Credentials,
-    /// A record cannot prove that a voter's device behaved correctly.
-    Devices,
-    /// The verifier cannot prove its own correctness.
-    ThisProgram,
-}
-
-/// All limitations, in report order.
-pub(crate) const RECORD_LIMITS: [RecordLimit; 5] = [
-    RecordLimit::Omitted,
-    RecordLimit::Roll,
-    RecordLimit::Credentials,
-    RecordLimit::Devices,
-    RecordLimit::ThisProgram,
-];
-
-impl RecordLimit {
-    /// A stable code for JSON output.
-    pub(crate) const fn code(self) -> &'static str {
-        match self {
-            Self::Omitted => "omitted_ballots",
-            Self::Roll => "roll",
-            Self::Credentials => "credentials",
-            Self::Devices => "devices",
-            Self::ThisProgram => "this_program",
-        }
-    }
-
-    /// Describes the limitation.
-    pub(crate) const fn what(self, lang: Language) -> &'static str {
-        match self {
-            Self::Omitted => lang.pick(
-                "有没有选票根本没进公开记录。",
-                "Whether any ballot failed to reach the log.",
-            ),
-            Self::Roll => lang.pick(
-                "名册上的人和面积对不对。",
-                "Whether the owners and areas on the roll are correct.",
-            ),
-            Self::Credentials => lang.pick(
-                "投票通知单是不是都在本人手里。",
-                "Whether each credential was held by its owner.",
-            ),
-            Self::Devices => lang.pick(
-                "投票人的手机有没有被动过手脚。",
-                "Whether a voter's device encrypted what the voter chose.",
-            ),
-            Self::ThisProgram => {
-                lang.pick("这个程序自己有没有算错。", "Whether this program itself is correct.")
-            }
-        }
-    }
-
-    /// Advice for this limitation.
-    pub(crate) const fn remedy(self, lang: Language) -> &'static str {
-        match self {
-            Self::Omitted => lang.pick(
-                "投票人请加 --receipt 核对自己的回执；公告栏上的防改码请加 --checkpoint 核对。",
-                "Voters can check their receipts (--receipt), and anyone can check a checkpoint \
-                 from the notice board (--checkpoint).",
-            ),
-            Self::Roll => lang.pick("请与公示的业主名册核对。", "Compare with the posted roll."),
-            Self::Credentials => lang.pick(
-                "请看公布的参加名单：没投却在名单上，请马上提出。",
-                "Check the participation list, and object if you are on it but did not vote.",
-            ),
-            Self::Devices => lang.pick(
-                "投票时的“先检查加密”和纸质选票可以防。",
-                "Each voter can check the encryption before casting, or vote on paper.",
-            ),
-            Self::ThisProgram => lang.pick(
-                "请用别人写的 belenios-tool 再查一遍，做法见档案里的 README.zh.txt。",
-                "Cross-check with the independent belenios-tool. See README.en.txt in the record \
-                 for instructions.",
-            ),
-        }
-    }
-}
-
 /// Advice for an invalid file. Forwarded copies often differ from the published one.
 pub(super) const fn redownload_advice(lang: Language) -> &'static str {
     lang.pick(
@@ -244,7 +158,6 @@ pub(super) const fn redownload_advice(lang: Language) -> &'static str {
 
 /// The conclusion on the record itself, worded for a non-technical reader.
 pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String {
-    let is_failure = |status: Status| matches!(status, Status::Failed | Status::Impossible);
     let in_archive =
         |archive: &Report| archive.checks.iter().filter(|ran| is_failure(ran.status)).count();
     let record_failures = report.checks.iter().filter(|ran| is_failure(ran.status)).count();
@@ -259,19 +172,7 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
         return text.to_owned();
     }
     if !report.is_valid() {
-        let first = match lang {
-            Language::Chinese => {
-                format!("这份档案有问题：{bad} 项检查没有通过，里面的数字不能采信。")
-            }
-            Language::English if bad == 1 => {
-                "This record is not valid: 1 check failed. Do not rely on its numbers.".to_owned()
-            }
-            Language::English => {
-                format!(
-                    "This record is not valid: {bad} checks failed. Do not rely on its numbers."
-                )
-            }
-        };
+        let first = describe_failures(["档案", "record"], bad, lang);
         // Newer versions add fields to these files, which must not make an honest record look
         // forged.
         let extensible = [RecordCheck::Manifest, RecordCheck::Rules, RecordCheck::Package];
@@ -295,12 +196,10 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
             "This record is valid: apart from the points listed above, the result matches its \
              online and paper ballots under the legal counting rules.",
         ),
-        RecordStage::Cancelled => {
-            lang.pick(
-                "各项检查都通过；表决已取消，没有结果。",
-                "This record is valid; the poll was cancelled and has no result."
-            )
-        }
+        RecordStage::Cancelled => lang.pick(
+            "各项检查都通过；表决已取消，没有结果。",
+            "This record is valid; the poll was cancelled and has no result.",
+        ),
         RecordStage::Closed | RecordStage::Signed | RecordStage::Decrypting => lang.pick(
             "到此为止的各项检查都通过；投票已经截止，还没有结果。",
             "This record is valid so far; voting has ended and there is no result yet.",

@@ -48,21 +48,16 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let part = Key::open(key_path, matches, lang)?.locked(request)?.decrypt(request, &closing)?;
     NewFile::with_content(out, &part, lang)?.finish()?;
 
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "开票数据做好了：{}，请交给主持人。\n丢了可以再运行一次，得到的是同样的内容。\n",
-                shown(out)
-            )
-        }
-        Language::English => {
-            format!(
-                "Your partial decryption is ready. Give {} to the organiser.\n\
-                 If you lose it, run this again to get an identical file.\n",
-                shown(out)
-            )
-        }
-    };
+    let out = shown(out);
+    let text = lang.select([
+        format!(
+            "开票数据做好了：{out}，请交给主持人。\n丢了可以再运行一次，得到的是同样的内容。\n"
+        ),
+        format!(
+            "Your partial decryption is ready. Give {out} to the organiser.\n\
+             If you lose it, run this again to get an identical file.\n"
+        ),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

@@ -58,21 +58,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let signature = key.locked(request)?.sign(request)?;
     NewFile::with_content(out, &signature, lang)?.finish()?;
 
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "已签名：{}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n",
-                shown(out)
-            )
-        }
-        Language::English => {
-            format!(
-                "Signed: give {} to the organiser.\n\
-                 When enough trustees have signed, run yepiao trustee decrypt.\n",
-                shown(out)
-            )
-        }
-    };
+    let out = shown(out);
+    let text = lang.select([
+        format!("已签名：{out}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n"),
+        format!(
+            "Signed: give {out} to the organiser.\n\
+             When enough trustees have signed, run yepiao trustee decrypt.\n"
+        ),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

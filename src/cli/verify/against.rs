@@ -1,9 +1,11 @@
 //! `--against OLDER.bel`: checks that an older copy is a prefix of the file.
 
+use std::path::Path;
+
 use yepiao_election::archive::{Comparison, is_prefix};
 use yepiao_election::language::Language;
 
-use super::input::{ErrorTracker, FileError, Input};
+use super::input::{ErrorTracker, FileError, Input, InputError};
 
 /// The result of comparing the file with an older copy.
 pub(super) struct Against {
@@ -12,26 +14,26 @@ pub(super) struct Against {
     pub(super) same_length: bool,
 }
 
-/// Which of the two files could not be read.
-pub(super) enum ComparisonError {
-    Older(FileError),
-    Newer(FileError),
-}
-
 impl Against {
-    pub(super) fn compare(older: &mut Input, newer: &mut Input) -> Result<Self, ComparisonError> {
+    /// Compares the archive at `older_path` with `newer`, which was opened from `path`.
+    pub(super) fn compare<'p>(
+        older_path: &'p Path,
+        path: &'p Path,
+        newer: &mut Input,
+    ) -> Result<Self, InputError<'p>> {
+        let in_older = |obstacle| (older_path, obstacle);
+        let mut older = Input::archive(older_path).map_err(in_older)?;
         let same_length = older.length == newer.length;
-        let mut watched_older = ErrorTracker::new(older.read().map_err(ComparisonError::Older)?);
-        let mut watched_newer = ErrorTracker::new(newer.read().map_err(ComparisonError::Newer)?);
-        match is_prefix(&mut watched_older, &mut watched_newer) {
+
+        let mut older = ErrorTracker::new(older.read().map_err(in_older)?);
+        let mut newer = ErrorTracker::new(newer.read().map_err(|obstacle| (path, obstacle))?);
+        match is_prefix(&mut older, &mut newer) {
             Ok(outcome) => Ok(Self { outcome, same_length }),
             // The comparison can only fail with a read error.
-            Err(error) => Err(match (watched_older.obstacle(), watched_newer.obstacle()) {
-                (Some(obstacle), _) => ComparisonError::Older(obstacle),
-                (None, Some(obstacle)) => ComparisonError::Newer(obstacle),
-                (None, None) => {
-                    ComparisonError::Newer(FileError::System(0, std::io::Error::other(error)))
-                }
+            Err(error) => Err(match (older.obstacle(), newer.obstacle()) {
+                (Some(obstacle), _) => in_older(obstacle),
+                (None, Some(obstacle)) => (path, obstacle),
+                (None, None) => (path, FileError::System(0, std::io::Error::other(error))),
             }),
         }
     }
@@ -43,11 +45,10 @@ impl Against {
 
     /// Describes the result in one sentence for the list of checks.
     pub(super) fn finding(&self, lang: Language) -> String {
-        let zh = lang == Language::Chinese;
-        let record = |event: Option<u64>| match (event, zh) {
-            (Some(event), true) => format!("，记录 {event}"),
-            (Some(event), false) => format!(" (event {event})"),
-            (None, _) => String::new(),
+        let record = |event: Option<u64>| {
+            event.map_or_default(|event| {
+                lang.select([format!("，记录 {event}"), format!(" (event {event})")])
+            })
         };
 
         match self.outcome {

@@ -4,16 +4,18 @@
 use anstyle::{AnsiColor, Style};
 use yepiao_election::archive::Comparison;
 use yepiao_election::audit::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
-use yepiao_election::language::Language;
+use yepiao_election::language::{Language, Text};
 
 use super::against::Against;
 use super::totals::{Counted, counted};
 use crate::cli::terminal::{pad, printable, width, wrap, wrap_hanging};
-use crate::cli::text::{Chinese, LIMITS, conclusion, meaning, name, sign, stage, word};
+use crate::cli::text::{
+    Chinese, Limit, conclusion, is_failure, list_archive_limits, meaning, name, sign, stage, word,
+};
 use crate::cli::version;
 
-pub(in crate::cli) const GOOD: Style = AnsiColor::Green.on_default().bold();
-pub(in crate::cli) const BAD: Style = AnsiColor::Red.on_default().bold();
+pub(super) const GOOD: Style = AnsiColor::Green.on_default().bold();
+pub(super) const BAD: Style = AnsiColor::Red.on_default().bold();
 pub(super) const HEADING: Style = Style::new().bold();
 
 /// Text from the archive is truncated to this many characters.
@@ -30,22 +32,104 @@ pub(super) fn report(
 ) -> String {
     let page = Page { lang, report };
     let (older, against) = older.unzip();
-    let mut text = page.render_summary(file, older);
+    let mut facts = identify_election(report);
+    facts.push((["进度", "Stage"], stage(report.stage, lang).to_owned()));
+
+    let mut text = write_summary(file, older, facts, lang);
     text.push_str(&page.render_checks(against));
     if report.election.is_some() {
         text.push_str(&page.render_turnout());
     }
     text.push_str(&page.render_totals());
     if report.stage != Stage::Nothing {
-        text.push_str(&page.render_limitations(against.is_some_and(Against::holds)));
+        text.push_str(&heading(
+            lang.pick("只凭这一份文件，还不能证明：", "What this file alone does not prove:"),
+        ));
+        let limits = list_archive_limits(against.is_some_and(Against::holds));
+        text.push_str(&write_limits(&limits, lang));
     }
     text.push_str(&page.render_conclusion(against));
     text
 }
 
-/// The label and value of the report line that identifies the verifier.
-pub(super) fn checked_by(lang: Language) -> (&'static str, String) {
-    (lang.pick("核对程序", "Checked by"), format!("yepiao {}", version::label()))
+pub(super) fn heading(text: &str) -> String {
+    format!("\n{}\n", paint(HEADING, text))
+}
+
+/// Names the election of an archive, if it can be read.
+pub(super) fn identify_election(report: &Report) -> Vec<(Text, String)> {
+    let Some((parameters, fingerprint)) = &report.election else { return Vec::new() };
+    vec![
+        (["选举", "Election"], printable(&parameters.name, TEXT)),
+        (["编号", "Id"], parameters.uuid.clone()),
+        (["选举校验码", "Fingerprint"], fingerprint.clone()),
+    ]
+}
+
+/// The top of a report: the files, these facts and the verifier's version.
+pub(super) fn write_summary(
+    file: &str,
+    older: Option<&str>,
+    mut facts: Vec<(Text, String)>,
+    lang: Language,
+) -> String {
+    let head = |label: Text| format!("{}  ", pad(lang.select(label), lang.select([10, 11])));
+    facts.push((["核对程序", "Checked by"], format!("yepiao {}", version::label())));
+
+    // Paths are not wrapped, so that they can be copied.
+    let mut text = format!("{}{file}\n", head(["文件", "File"]));
+    text.extend(older.map(|older| format!("{}{older}\n", head(["旧文件", "Older copy"]))));
+    text.extend(facts.iter().map(|(label, fact)| wrap_hanging(&head(*label), fact)));
+    text
+}
+
+/// Labels a failed check's description as a requirement, or it would read as if it had passed.
+pub(super) fn write_check(status: Status, name: &str, meaning: &str, lang: Language) -> String {
+    let prefix = if is_failure(status) { lang.pick("要求：", "required: ") } else { "" };
+    check(lang, status, name, &format!("{prefix}{meaning}"))
+}
+
+/// Lists a check's findings, and says how many of its `failures` are left out.
+pub(super) fn write_findings(findings: &[String], failures: u64, lang: Language) -> String {
+    let mut text: String = findings.iter().map(|line| wrap_hanging("    · ", line)).collect();
+
+    let shown = u64::try_from(findings.len()).unwrap_or(u64::MAX);
+    if let more @ 1.. = failures.saturating_sub(shown) {
+        text.push_str(
+            &lang.select([format!("    · 还有 {more} 处\n"), format!("    · and {more} more\n")]),
+        );
+    }
+    text
+}
+
+/// Lists answers, each with its figures. An answer wider than `max_columns` is wrapped, and has
+/// its figures on its last line.
+pub(super) fn write_answers(rows: &[(String, String)], max_columns: usize) -> String {
+    let widths = rows.iter().map(|(answer, _)| width(answer));
+    let columns = widths.filter(|width| *width <= max_columns).max().unwrap_or(0);
+
+    let mut text = String::new();
+    for (answer, figures) in rows {
+        let mut lines =
+            if width(answer) > columns { wrap(answer, max_columns) } else { vec![answer.clone()] };
+        let last = lines.pop().unwrap_or_default();
+        text.extend(lines.iter().map(|line| format!("    {line}\n")));
+        text.push_str(&format!("    {}  {figures}\n", pad(&last, columns)));
+    }
+    text
+}
+
+pub(super) fn write_limits(limits: &[Limit], lang: Language) -> String {
+    let write = |(number, limit): (u32, &Limit)| {
+        let sentences = [lang.select(limit.what), lang.select(limit.remedy)];
+        wrap_hanging(&format!("  {number}. "), &sentences.join(lang.pick("", " ")))
+    };
+    (1..).zip(limits).map(write).collect()
+}
+
+pub(in crate::cli) fn write_conclusion(sentence: &str, is_good: bool, lang: Language) -> String {
+    let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), sentence);
+    format!("{}\n", paint(if is_good { GOOD } else { BAD }, lines.trim_end()))
 }
 
 /// Renders the sections of a report.
@@ -55,56 +139,12 @@ pub(super) struct Page<'r> {
 }
 
 impl Page<'_> {
-    fn heading(&self, zh: &'static str, en: &'static str) -> String {
-        format!("\n{}\n", paint(HEADING, self.lang.pick(zh, en)))
-    }
-
-    fn render_summary(&self, file: &str, older: Option<&str>) -> String {
-        let lang = self.lang;
-        let files =
-            [(lang.pick("文件", "File"), Some(file)), (lang.pick("旧文件", "Older copy"), older)];
-        let mut facts = Vec::new();
-        if let Some((parameters, fingerprint)) = &self.report.election {
-            facts.push((lang.pick("选举", "Election"), printable(&parameters.name, TEXT)));
-            facts.push((lang.pick("编号", "Id"), parameters.uuid.clone()));
-            facts.push((lang.pick("选举校验码", "Fingerprint"), fingerprint.clone()));
-        }
-        facts.push((lang.pick("进度", "Stage"), stage(self.report.stage, lang).to_owned()));
-        facts.push(checked_by(lang));
-
-        let column = match lang {
-            Language::Chinese => 10,
-            Language::English => 11,
-        };
-        let mut text = String::new();
-        for (label, file) in files {
-            // Paths are not wrapped, so that they can be copied.
-            text.extend(file.map(|file| format!("{}  {file}\n", pad(label, column))));
-        }
-        text.extend(
-            facts
-                .iter()
-                .map(|(label, fact)| wrap_hanging(&format!("{}  ", pad(label, column)), fact)),
-        );
-        text
-    }
-
     fn render_checks(&self, against: Option<&Against>) -> String {
         let lang = self.lang;
-        let mut text = self.heading("逐项检查", "Checks");
+        let mut text = heading(self.lang.pick("逐项检查", "Checks"));
         for result in &self.report.checks {
-            // Label a failed check's description as a requirement, or it would read as if it had
-            // passed.
-            let prefix = match result.status {
-                Status::Failed | Status::Impossible => lang.pick("要求：", "required: "),
-                Status::Passed | Status::NotReached => "",
-            };
-            text.push_str(&check(
-                lang,
-                result.status,
-                name(result.check, lang),
-                &format!("{prefix}{}", meaning(result.check, lang)),
-            ));
+            let meaning = meaning(result.check, lang);
+            text.push_str(&write_check(result.status, name(result.check, lang), meaning, lang));
             text.push_str(&self.findings(result));
         }
 
@@ -121,20 +161,8 @@ impl Page<'_> {
     }
 
     pub(super) fn findings(&self, result: &CheckResult) -> String {
-        let mut text: String = result
-            .findings
-            .iter()
-            .map(|finding| wrap_hanging("    · ", &self.render_finding(finding)))
-            .collect();
-        let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
-        match result.failures.saturating_sub(shown) {
-            0 => {}
-            more => text.push_str(&match self.lang {
-                Language::Chinese => format!("    · 还有 {more} 处\n"),
-                Language::English => format!("    · and {more} more\n"),
-            }),
-        }
-        text
+        let lines: Vec<_> = result.findings.iter().map(|one| self.render_finding(one)).collect();
+        write_findings(&lines, result.failures, self.lang)
     }
 
     fn render_finding(&self, finding: &Finding) -> String {
@@ -176,7 +204,7 @@ impl Page<'_> {
             (Language::English, false) => format!("  {label}{voters} voters, 1 vote each\n"),
         };
 
-        let mut text = self.heading("参加情况", "Turnout");
+        let mut text = heading(self.lang.pick("参加情况", "Turnout"));
         text.push_str(&self.render_warning());
         if weighted {
             // An archive does not say whether its poll publishes exact areas.
@@ -217,11 +245,11 @@ impl Page<'_> {
         let lang = self.lang;
         let Some(totals) = &self.report.totals else { return String::new() };
         let mut text = match totals {
-            Totals::Published(_) => self.heading("结果", "Result"),
-            Totals::Opened(_) => self.heading(
+            Totals::Published(_) => heading(self.lang.pick("结果", "Result")),
+            Totals::Opened(_) => heading(self.lang.pick(
                 "结果（还没有公布，由保管人已开出的数据算得）",
                 "Result (not published yet; computed from the partial decryptions)",
-            ),
+            )),
         };
         text.push_str(&self.render_warning());
 
@@ -257,40 +285,12 @@ impl Page<'_> {
             rows.push((lang.pick("（空白票）", "(blank)").to_owned(), blank));
         }
 
-        let names = rows
-            .iter()
-            .map(|(answer, _)| width(answer))
-            .filter(|width| *width <= ANSWER_COLUMNS)
-            .max()
-            .unwrap_or(0);
         let numbers = rows.iter().map(|(_, count)| count.to_string().len()).max().unwrap_or(0);
+        let format_row = |(answer, count)| (answer, format!("{count:>numbers$}"));
+        let rows: Vec<_> = rows.into_iter().map(format_row).collect();
 
-        let mut text = wrap_hanging(&head, &printable(&counted.question.question, TEXT));
-        for (answer, count) in &rows {
-            let mut lines = if width(answer) > names {
-                wrap(answer, ANSWER_COLUMNS)
-            } else {
-                vec![answer.clone()]
-            };
-            // The count goes on the last line of a long answer.
-            let last = lines.pop().unwrap_or_default();
-            lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
-            text.push_str(&format!("    {}  {count:>numbers$}\n", pad(&last, names)));
-        }
-        text
-    }
-
-    fn render_limitations(&self, compared: bool) -> String {
-        let mut text =
-            self.heading("只凭这一份文件，还不能证明：", "What this file alone does not prove:");
-        for (number, limit) in (1_u32..).zip(LIMITS) {
-            let gap = self.lang.pick("", " ");
-            text.push_str(&wrap_hanging(
-                &format!("  {number}. "),
-                &format!("{}{gap}{}", limit.what(self.lang), limit.remedy(compared, self.lang)),
-            ));
-        }
-        text
+        let question = wrap_hanging(&head, &printable(&counted.question.question, TEXT));
+        question + &write_answers(&rows, ANSWER_COLUMNS)
     }
 
     fn render_conclusion(&self, against: Option<&Against>) -> String {
@@ -321,18 +321,13 @@ impl Page<'_> {
             Some(differs) => format!("{}{gap}{differs}", conclusion(self.report, lang)),
         };
 
-        let style = if is_valid && differs.is_none() { GOOD } else { BAD };
-        let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
-        format!("\n{}\n", paint(style, lines.trim_end()))
+        format!("\n{}", write_conclusion(&sentence, is_valid && differs.is_none(), lang))
     }
 }
 
 /// Formats the result of one check, as in `✓ 通过  选票  每张都…`.
 pub(in crate::cli) fn check(lang: Language, status: Status, name: &str, meaning: &str) -> String {
-    let (words, names) = match lang {
-        Language::Chinese => (8, 10),
-        Language::English => (9, 15),
-    };
+    let (words, names) = lang.select([(8, 10), (9, 15)]);
     let mark = format!("{} {}", sign(status), pad(word(status, lang), words));
     let name = pad(name, names);
     // Add colour after wrapping, so that escape codes do not count towards the width.
@@ -348,6 +343,6 @@ const fn colour(status: Status) -> Style {
     }
 }
 
-pub(in crate::cli) fn paint(style: Style, text: &str) -> String {
+pub(super) fn paint(style: Style, text: &str) -> String {
     format!("{style}{text}{style:#}")
 }

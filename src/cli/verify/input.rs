@@ -8,7 +8,7 @@ use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
 use yepiao_crypto::hash::{Digest, Hasher};
-use yepiao_election::log::note::NoteFault;
+use yepiao_election::log::note::{MAX_NOTE, NoteFault};
 use yepiao_election::record::container::ContainerFault;
 
 use super::sheet::group_digits;
@@ -62,6 +62,9 @@ pub(in crate::cli) enum FileError {
     /// Any other I/O error, with the number of bytes read before it.
     System(u64, io::Error),
 }
+
+/// The file that cannot be used, and why.
+pub(super) type InputError<'p> = (&'p Path, FileError);
 
 impl FileError {
     /// Explains why `bytes` could not be parsed as a receipt or checkpoint.
@@ -188,6 +191,14 @@ impl FileError {
             }
         };
         format!("{file}{}{text}", lang.pick("：", ": "))
+    }
+}
+
+/// Reads a saved receipt or checkpoint from a file, or from a link passed instead of a file name.
+pub(super) fn read_note_bytes(path: &Path) -> Result<Vec<u8>, FileError> {
+    match as_link(path) {
+        Some(link) => Ok(link.as_bytes().to_vec()),
+        None => Input::open(path)?.beginning(MAX_NOTE),
     }
 }
 

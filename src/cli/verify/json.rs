@@ -4,12 +4,11 @@
 use serde::{Serialize, Serializer};
 use yepiao_election::archive::{Comparison, Timestamp};
 use yepiao_election::audit::{CheckResult, Report, Stage, Totals};
-use yepiao_election::language::Language;
 
 use super::against::Against;
 use super::totals::counted;
 use crate::cli::terminal::json_line as line;
-use crate::cli::text::LIMITS;
+use crate::cli::text::{Limit, list_archive_limits};
 
 /// The format description for `yepiao verify --help`. Like the JSON itself, it is always English.
 pub(super) const DESCRIPTION: &str = r#"JSON (--json), format yepiao/verify/v1: one object on one line of stdout.
@@ -146,8 +145,14 @@ struct AgainstObject<'r> {
 
 #[derive(Serialize)]
 pub(super) struct NotProven {
-    pub(super) code: &'static str,
-    pub(super) text: String,
+    code: &'static str,
+    text: &'static str,
+}
+
+impl From<Limit> for NotProven {
+    fn from(Limit { code, what: [_, text], .. }: Limit) -> Self {
+        Self { code, text }
+    }
 }
 
 /// An untrusted number, serialised as a string if JavaScript could not represent it exactly.
@@ -198,13 +203,7 @@ pub(super) fn object(
         totals: totals(report),
         checks: report.checks.iter().map(check).collect(),
         against: against.map(|(file, against)| comparison_object(file, against)),
-        not_proven: LIMITS
-            .iter()
-            .map(|limit| NotProven {
-                code: limit.code(),
-                text: limit.what(Language::English).to_owned(),
-            })
-            .collect(),
+        not_proven: list_archive_limits(false).map(NotProven::from).into(),
     })
 }
 

@@ -32,14 +32,15 @@ mod totals;
 use std::io::{self, BufReader, IsTerminal as _};
 use std::path::Path;
 
-use against::{Against, ComparisonError};
-pub(super) use human::{BAD, GOOD, check, paint};
-use input::ErrorTracker;
+use against::Against;
+pub(super) use human::{check, write_conclusion};
+use input::{ErrorTracker, InputError};
 pub(super) use input::{FileError, Input};
 use progress::Line;
 pub(super) use record::{
-    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_losses, entries,
-    names_other_poll, parse_saved_note, read_note, refuse_public_record,
+    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_losses,
+    describe_matching_checkpoint, entries, names_other_poll, parse_saved_note, read_note,
+    refuse_public_record,
 };
 use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};
@@ -169,13 +170,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     let unusable = |culprit: &Path, obstacle: &FileError| {
         if as_json {
-            print(
-                &json::unusable(
-                    &path.to_string_lossy(),
-                    &obstacle.line(culprit, Language::English),
-                ),
-                lang,
-            )?;
+            let error = obstacle.line(culprit, Language::English);
+            print(&json::unusable(&path.to_string_lossy(), &error), lang)?;
         }
         Err(CommandError(obstacle.line(culprit, lang)))
     };
@@ -228,24 +224,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let Checked { report, against } = &checked;
     let valid = report.is_valid() && against.as_ref().is_none_or(Against::holds);
 
-    if as_json {
+    let text = if as_json {
         let older = older.map(Path::to_string_lossy);
-        print(
-            &json::object(
-                &path.to_string_lossy(),
-                report,
-                older.as_deref().zip(against.as_ref()),
-                valid,
-            ),
-            lang,
-        )?;
+        json::object(&path.to_string_lossy(), report, older.as_deref().zip(against.as_ref()), valid)
     } else {
         let older = older.map(shown);
-        print(
-            &human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang),
-            lang,
-        )?;
-    }
+        human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang)
+    };
+    print(&text, lang)?;
     Ok(if valid { Exit::Good } else { Exit::Invalid })
 }
 
@@ -275,21 +261,10 @@ impl Checked {
         path: &'p Path,
         older: Option<&'p Path>,
         lang: Language,
-    ) -> Result<Self, (&'p Path, FileError)> {
+    ) -> Result<Self, InputError<'p>> {
         let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
         // Compare first, so that an unreadable copy is reported before the slow audit starts.
-        let against = match older {
-            None => None,
-            Some(older) => {
-                let mut input = Input::archive(older).map_err(|obstacle| (older, obstacle))?;
-                Some(Against::compare(&mut input, &mut newer).map_err(
-                    |unreadable| match unreadable {
-                        ComparisonError::Older(obstacle) => (older, obstacle),
-                        ComparisonError::Newer(obstacle) => (path, obstacle),
-                    },
-                )?)
-            }
-        };
+        let against = older.map(|older| Against::compare(older, path, &mut newer)).transpose()?;
 
         let mut line = Line::new(lang, newer.length);
         let mut watched = ErrorTracker::new(newer.read().map_err(|obstacle| (path, obstacle))?);

@@ -25,11 +25,6 @@ impl Line {
         Self { lang, length, last: Instant::now(), status: StatusLine::new() }
     }
 
-    /// Sets the total number of bytes to read.
-    pub(super) fn of(&mut self, length: u64) {
-        self.length = length;
-    }
-
     pub(super) fn update(&mut self, progress: Progress) {
         if self.last.elapsed() >= INTERVAL {
             self.status.show(&format_progress(self.lang, self.length, progress));

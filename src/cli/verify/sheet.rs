@@ -12,7 +12,7 @@ use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::MatterVerdict;
 
 use super::figures::{Row, write_column_headings};
-use super::human::{BAD, GOOD, HEADING, check, paint};
+use super::human::{BAD, GOOD, check, heading, paint, write_conclusion};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{printable, width, wrap_hanging};
 use crate::cli::text::sign;
@@ -210,7 +210,7 @@ impl Sheet {
         lines.extend(open_findings.chain(&self.kept).map(|finding| finding.to_line(lang)));
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
 
-        lines.push(format!("\n{}\n", paint(HEADING, wrap_hanging("", &self.subject).trim_end())));
+        lines.push(heading(wrap_hanging("", &self.subject).trim_end()));
         if !self.rows.is_empty() {
             // The heading says whether the figures were recounted.
             lines.push(wrap_hanging("", self.rows_heading));
@@ -229,7 +229,6 @@ impl Sheet {
     pub(super) fn to_text(&self) -> String {
         let lang = self.lang;
         let [checked, unproved, codes] = self.headings();
-        let heading = |text: &str| format!("\n{}\n", paint(HEADING, text));
         let colon = lang.pick("：", ": ");
 
         let mut lines = vec![wrap_hanging("", &self.subject), heading(checked)];
@@ -255,11 +254,8 @@ impl Sheet {
         ]));
 
         let conclusion = format!("{}{}{}", self.headline, lang.pick("。", ". "), self.caveat);
-        let conclusion = wrap_hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
-        lines.push(format!(
-            "\n{}\n",
-            paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())
-        ));
+        let is_valid = self.verdict == Verdict::Valid;
+        lines.push(format!("\n{}", write_conclusion(&conclusion, is_valid, lang)));
         lines.push(write_warnings(&self.warnings));
         lines.concat()
     }
@@ -334,14 +330,8 @@ impl Sheet {
         let [checked, unproved, codes_heading] = self.headings();
         let status = self.status();
         let findings = write_terms(self.list_findings().map(|Finding { status, name, text }| {
-            (
-                format!(
-                    "<span class=\"{}\">{}</span> {name}",
-                    choose_colour(*status),
-                    sign(*status)
-                ),
-                escape(text),
-            )
+            let colour = choose_colour(*status);
+            (format!("<span class=\"{colour}\">{}</span> {name}", sign(*status)), escape(text))
         }));
         let limits =
             write_terms(self.list_limits().map(|[term, text]| (term.to_owned(), text.to_owned())));

@@ -190,22 +190,12 @@ fn describe_turnout(stage: &Stage) -> Result<String, RequestError> {
     let by_people = format_percentage(people, all);
     let by_area = format_percentage(took, whole);
 
-    Ok(match stage.lang {
-        Language::Chinese => {
-            format!(
-                "已参加表决：{people} / {all} 人（{by_people}），不少于 {} / {} 平方米（{by_area}）\n",
-                format_area(took),
-                format_area(whole)
-            )
-        }
-        Language::English => {
-            format!(
-                "Turnout: {people} of {all} voters ({by_people}), at least {} of {} m² ({by_area})\n",
-                format_area(took),
-                format_area(whole)
-            )
-        }
-    })
+    let [took, whole] = [took, whole].map(format_area);
+
+    Ok(stage.lang.select([
+        format!("已参加表决：{people} / {all} 人（{by_people}），不少于 {took} / {whole} 平方米（{by_area}）\n"),
+        format!("Turnout: {people} of {all} voters ({by_people}), at least {took} of {whole} m² ({by_area})\n"),
+    ]))
 }
 
 fn list_urls(origin: &str, poll: &str, lang: Language) -> String {

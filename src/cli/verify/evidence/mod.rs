@@ -13,13 +13,12 @@ use yepiao_election::evidence::audit::{Evidence, EvidenceError, audit};
 use yepiao_election::evidence::count::Status;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
 use yepiao_election::evidence::list::LineLeaf;
-use yepiao_election::log::note::MAX_NOTE;
 use yepiao_election::record::container::Container;
 
 use super::Style;
-use super::input::{FileError, Input};
+use super::input::{FileError, InputError, read_note_bytes};
 use super::subject::Source;
-use crate::cli::files::{as_link, as_utf8};
+use crate::cli::files::as_utf8;
 use crate::cli::prelude::*;
 
 /// The results of all checks.
@@ -38,7 +37,7 @@ impl Checked {
         container: Container<Source>,
         digest: Option<Digest>,
         kept_paths: &[&'p Path],
-    ) -> Result<Self, (&'p Path, FileError)> {
+    ) -> Result<Self, InputError<'p>> {
         let mut notes = Vec::new();
         for &kept_path in kept_paths {
             notes.push(read_saved_proof(kept_path).map_err(|obstacle| (kept_path, obstacle))?);
@@ -50,11 +49,8 @@ impl Checked {
         }
 
         let compare = |kept: Kept| {
-            audited
-                .as_ref()
-                .ok()
-                .map(|evidence| kept.compare(evidence))
-                .map(|outcome| (kept, outcome))
+            let outcome = kept.compare(audited.as_ref().ok()?);
+            Some((kept, outcome))
         };
         let kept = notes.into_iter().filter_map(compare).collect();
         Ok(Self { digest, audited, kept })
@@ -76,10 +72,8 @@ impl Checked {
         };
         let list = self.audited.as_ref().ok()?.list.as_ref()?;
         let line = list.lines.iter().find(|line| line.number == receipt.number)?;
-        Some((
-            line,
-            list.statuses.as_ref().and_then(|statuses| statuses.get(&line.number)).copied(),
-        ))
+        let status = list.statuses.as_ref().and_then(|statuses| statuses.get(&line.number));
+        Some((line, status.copied()))
     }
 
     /// Prints the results, and writes the HTML report to `sheet_path`.
@@ -109,10 +103,7 @@ impl Checked {
 
 /// Reads a saved note from a file, or from a QR code link passed instead of a file name.
 fn read_saved_proof(path: &Path) -> Result<Kept, FileError> {
-    let bytes = match as_link(path) {
-        Some(link) => link.as_bytes().to_vec(),
-        None => Input::open(path)?.beginning(MAX_NOTE)?,
-    };
+    let bytes = read_note_bytes(path)?;
     Kept::parse(&String::from_utf8_lossy(&as_utf8(bytes.clone())))
         .map_err(|fault| FileError::from_note_fault(fault, &bytes))
 }

@@ -19,20 +19,12 @@ const MAX_LISTED: usize = 50;
 pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
     let mut text = String::new();
     for void in report.voids.iter().take(MAX_LISTED) {
-        let line = match lang {
-            Language::Chinese => format!(
-                "第 {} 条的选票由第 {} 条作废。{}",
-                void.ballot,
-                void.index,
-                describe_void_reason(void, lang)
-            ),
-            Language::English => format!(
-                "Ballot {} was voided by entry {}. {}",
-                void.ballot,
-                void.index,
-                describe_void_reason(void, lang)
-            ),
-        };
+        let LoggedVoid { ballot, index, .. } = void;
+        let reason = describe_void_reason(void, lang);
+        let line = lang.select([
+            format!("第 {ballot} 条的选票由第 {index} 条作废。{reason}"),
+            format!("Ballot {ballot} was voided by entry {index}. {reason}"),
+        ]);
         text.push_str(&wrap_hanging("  · ", &line));
     }
 
@@ -85,17 +77,12 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
             ]),
             None => lang.pick("，计入结果", ", and counts").to_owned(),
         },
-        (Fate::Void(by), Language::Chinese) => {
-            format!(
-                "，没有计入：第 {by} 条把它作废了。{}",
-                void(by).map_or_default(|void| describe_void_reason(void, lang))
-            )
-        }
-        (Fate::Void(by), Language::English) => {
-            format!(
-                ", but does not count: entry {by} voided it. {}",
-                void(by).map_or_default(|void| describe_void_reason(void, lang))
-            )
+        (Fate::Void(by), _) => {
+            let reason = void(by).map_or_default(|void| describe_void_reason(void, lang));
+            lang.select([
+                format!("，没有计入：第 {by} 条把它作废了。{reason}"),
+                format!(", but does not count: entry {by} voided it. {reason}"),
+            ])
         }
         (Fate::Replaced(by), Language::Chinese) => {
             format!("，没有计入：同一位业主又投了一次，以第 {by} 条为准")

@@ -13,10 +13,10 @@ use yepiao_election::record::files::{CERTIFICATE, OPENING, RULINGS};
 use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampError};
 
 use super::kept::Agreement;
-use super::{Given, InputError, note};
+use super::{Given, note};
 use crate::cli::prelude::*;
 use crate::cli::verify::human::TEXT;
-use crate::cli::verify::input::Input;
+use crate::cli::verify::input::{Input, InputError};
 use crate::cli::verify::sheet::{Finding, format_time};
 
 /// The timestamp and proof files, before verification.

@@ -8,16 +8,19 @@ use yepiao_election::record::{
     ContinuedLog, Edition, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
 };
 
-use super::kept::{Agreement, OTHER_POLL};
+use super::kept::{Agreement, OTHER_POLL, describe_matching_checkpoint};
 use super::outcome::{ShownItem, ShownResult};
 use super::{Checked, Given, ballots, disclosure, edition, remarks};
-use crate::cli::terminal::{pad, printable, shown, width, wrap, wrap_hanging};
+use crate::cli::terminal::{pad, printable, shown, wrap_hanging};
 use crate::cli::text::{
-    Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning,
-    record_stage, state_word,
+    Chinese as _, RECORD_LIMITS, is_failure, meaning, name, record_check, record_conclusion,
+    record_meaning, record_stage, state_word,
 };
 use crate::cli::verify::figures::Figure;
-use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
+use crate::cli::verify::human::{
+    BAD, Page, TEXT, check, heading, identify_election, paint, write_answers, write_check,
+    write_conclusion, write_findings, write_limits, write_summary,
+};
 use crate::cli::verify::sheet::{Finding, group_digits, write_warnings};
 
 /// Answers wider than this many columns are wrapped.
@@ -33,7 +36,7 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
     text.extend(edition::describe_restriction(checked, lang).map(|line| wrap_hanging("", line)));
     if report.is_damaged() {
         text.push_str(&page.render_damage());
-        text.push_str(&page.render_conclusion(checked));
+        text.push_str(&page.render_conclusion());
         return text;
     }
 
@@ -49,14 +52,17 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
         text.extend(lines.iter().map(|line| wrap_hanging("  · ", line)));
     }
     text.push_str(&page.render_remarks());
-    text.push_str(&page.render_limitations());
+    let limits =
+        lang.pick("只凭这一份档案，还不能证明：", "What this record alone does not prove:");
+    text.push_str(&heading(limits));
+    text.push_str(&write_limits(&RECORD_LIMITS, lang));
 
     let warnings = disclosure::list_at_level(checked, lang, Level::Warning);
     if !warnings.is_empty() {
-        text.push_str(&page.heading("请注意", "Please note"));
+        text.push_str(&heading(lang.pick("请注意", "Please note")));
         text.push_str(&write_warnings(&warnings));
     }
-    text.push_str(&page.render_conclusion(checked));
+    text.push_str(&page.render_conclusion());
     text
 }
 
@@ -67,67 +73,33 @@ struct RecordPage<'r> {
 }
 
 impl RecordPage<'_> {
-    fn heading(&self, zh: &'static str, en: &'static str) -> String {
-        format!("\n{}\n", paint(HEADING, self.lang.pick(zh, en)))
-    }
-
     fn render_summary(&self, given: &Given<'_>) -> String {
         let lang = self.lang;
         let mut facts = Vec::new();
         if let Some(name) = edition::name(&self.checked.record, lang) {
-            facts.push((lang.pick("档案种类", "Edition"), name.to_owned()));
+            facts.push((["档案种类", "Edition"], name.to_owned()));
         }
-        if let Some((parameters, fingerprint)) = self.report.archives.people.election.as_ref() {
-            facts.push((lang.pick("选举", "Election"), printable(&parameters.name, TEXT)));
-            facts.push((lang.pick("编号", "Id"), parameters.uuid.clone()));
-            facts.push((lang.pick("选举校验码", "Fingerprint"), fingerprint.clone()));
-        }
+        facts.extend(identify_election(&self.report.archives.people));
         if let Some(rules) = &self.report.remarks.rules {
-            let open = lang.pick("（", " (");
-            let close = lang.pick("）", ")");
-            facts.push((
-                lang.pick("规则", "Rules"),
-                format!("{}{open}{}{close}", printable(&rules.name, TEXT), rules.id),
-            ));
+            let name = printable(&rules.name, TEXT);
+            let rules = [format!("{name}（{}）", rules.id), format!("{name} ({})", rules.id)];
+            facts.push((["规则", "Rules"], lang.select(rules)));
         }
-        facts.push((lang.pick("进度", "Stage"), record_stage(self.report.stage, lang).to_owned()));
+        facts.push((["进度", "Stage"], record_stage(self.report.stage, lang).to_owned()));
         if let Some(digest) = self.report.digests.get(CERTIFICATE) {
-            facts.push((lang.pick("结果校验码", "Result code"), group_digits(*digest)));
+            facts.push((["结果校验码", "Result code"], group_digits(*digest)));
         }
-        facts.push(checked_by(lang));
 
-        let column = match lang {
-            Language::Chinese => 10,
-            Language::English => 11,
-        };
-        let files = [
-            (lang.pick("文件", "File"), Some(given.path)),
-            (lang.pick("旧文件", "Older copy"), given.older),
-        ];
-        let mut text = String::new();
-        for (label, file) in files {
-            // Paths are not wrapped, so that they can be copied.
-            text.extend(file.map(|file| format!("{}  {}\n", pad(label, column), shown(file))));
-        }
-        text.extend(
-            facts
-                .iter()
-                .map(|(label, fact)| wrap_hanging(&format!("{}  ", pad(label, column)), fact)),
-        );
-        text
+        write_summary(&shown(given.path), given.older.map(shown).as_deref(), facts, lang)
     }
 
     fn render_checks(&self) -> String {
         let lang = self.lang;
-        let mut text = self.heading("逐项检查", "Checks");
+        let mut text = heading(self.lang.pick("逐项检查", "Checks"));
         for result in &self.report.checks {
-            let meaning = format!(
-                "{}{}",
-                requirement_prefix(result.status, lang),
-                record_meaning(result.check, self.report.edition, lang)
-            );
+            let meaning = record_meaning(result.check, self.report.edition, lang);
             let name = record_check(result.check, self.report.edition, lang);
-            text.push_str(&check(lang, result.status, name, &meaning));
+            text.push_str(&write_check(result.status, name, meaning, lang));
             text.push_str(&self.render_findings(result));
         }
         for (side, archive) in
@@ -142,7 +114,7 @@ impl RecordPage<'_> {
     /// suggest tampering.
     fn render_damage(&self) -> String {
         let lang = self.lang;
-        let mut text = self.heading("文件可能损坏", "The file may be damaged");
+        let mut text = heading(self.lang.pick("文件可能损坏", "The file may be damaged"));
         text.extend(
             self.report.of(RecordCheck::Container).map(|result| self.render_findings(result)),
         );
@@ -158,24 +130,13 @@ impl RecordPage<'_> {
 
     fn render_findings(&self, result: &RecordCheckResult) -> String {
         let lang = self.lang;
-        let mut text = String::new();
+        let mut lines = Vec::new();
         for finding in &result.findings {
             let fault = printable(&finding.fault.say(lang), TEXT);
-            let place = if finding.file.is_empty() {
-                String::new()
-            } else {
-                format!("{}{}", finding.file, lang.pick("：", ": "))
-            };
-            text.push_str(&wrap_hanging("    · ", &format!("{place}{fault}")));
+            let colon = if finding.file.is_empty() { "" } else { lang.pick("：", ": ") };
+            lines.push(format!("{}{colon}{fault}", finding.file));
         }
-
-        let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
-        match (lang, result.failures.saturating_sub(shown)) {
-            (_, 0) => {}
-            (Language::Chinese, more) => text.push_str(&format!("    · 还有 {more} 处\n")),
-            (Language::English, more) => text.push_str(&format!("    · and {more} more\n")),
-        }
-        text
+        write_findings(&lines, result.failures, lang)
     }
 
     /// Formats an archive's summary line and any errors found in it.
@@ -185,7 +146,6 @@ impl RecordPage<'_> {
             Side::People => lang.pick("人数档案", "By people"),
             Side::Area => lang.pick("面积档案", "By area"),
         };
-        let is_failure = |status: Status| matches!(status, Status::Failed | Status::Impossible);
         let passed = archive.checks.iter().filter(|result| result.status == Status::Passed).count();
         let file = side.file();
         let status = if archive.is_valid() { Status::Passed } else { Status::Failed };
@@ -240,7 +200,7 @@ impl RecordPage<'_> {
 
     fn render_turnout(&self) -> String {
         let lang = self.lang;
-        let mut text = self.heading("参加情况", "Turnout");
+        let mut text = heading(self.lang.pick("参加情况", "Turnout"));
         text.push_str(&self.render_warning());
         let labels = [
             lang.pick("有权投票", "eligible"),
@@ -282,9 +242,9 @@ impl RecordPage<'_> {
 
     fn render_outcome(&self, result: &ShownResult<'_>) -> String {
         let mut text = if self.checked.record.has_official_platform {
-            self.heading("纸质选票的计票结果", "Result of the paper ballots")
+            heading(self.lang.pick("纸质选票的计票结果", "Result of the paper ballots"))
         } else {
-            self.heading("结果", "Result")
+            heading(self.lang.pick("结果", "Result"))
         };
         text.push_str(&self.render_warning());
         for (position, item) in result.items.iter().enumerate() {
@@ -318,12 +278,6 @@ impl RecordPage<'_> {
                 .map(|(name, both)| (name.to_owned(), both)),
         );
 
-        let names = rows
-            .iter()
-            .map(|(name, ..)| width(name))
-            .filter(|width| *width <= ANSWER_COLUMNS)
-            .max()
-            .unwrap_or(0);
         let people = rows.iter().map(|(_, both)| both.people.to_string().len()).max().unwrap_or(0);
         let area = rows
             .iter()
@@ -331,22 +285,14 @@ impl RecordPage<'_> {
             .max()
             .unwrap_or(0);
 
-        for (name, both) in rows {
-            let mut lines =
-                if width(&name) > names { wrap(&name, ANSWER_COLUMNS) } else { vec![name] };
-            // The figures go on the last line of a long name.
-            let last = lines.pop().unwrap_or_default();
-            lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
+        let format_row = |(name, both): (String, Figure)| {
             let owners = lang.pick("人", "people");
             let metres = lang.pick("㎡", "m²");
-            let square = both.format_area().map(|square| format!("  {square:>area$} {metres}"));
-            text.push_str(&format!(
-                "    {}  {:>people$} {owners}{}\n",
-                pad(&last, names),
-                both.people,
-                square.unwrap_or_default()
-            ));
-        }
+            let square = both.format_area().map_or_default(|it| format!("  {it:>area$} {metres}"));
+            (name, format!("{:>people$} {owners}{square}", both.people))
+        };
+        let rows: Vec<_> = rows.into_iter().map(format_row).collect();
+        text.push_str(&write_answers(&rows, ANSWER_COLUMNS));
 
         if is_annulled {
             text.push_str(&wrap_hanging("    → ", lang.pick("已撤销。", "Annulled.")));
@@ -354,10 +300,7 @@ impl RecordPage<'_> {
         }
 
         for sentence in item.sentences {
-            let description = match lang {
-                Language::Chinese => &sentence.zh,
-                Language::English => &sentence.en,
-            };
+            let description = lang.select([&sentence.zh, &sentence.en]);
             text.push_str(&wrap_hanging("    → ", &printable(description, TEXT)));
         }
         text
@@ -369,44 +312,28 @@ impl RecordPage<'_> {
         if let Some(result) = self.checked.result()
             && self.report.remarks.has_second_tally
         {
-            text.push_str(&self.heading("另计，不是结果", "Second tally, not the result"));
+            text.push_str(&heading(
+                self.lang.pick("另计，不是结果", "Second tally, not the result"),
+            ));
             text.push_str(&self.render_warning());
             text.push_str(&remarks::second(result.entitled.less(result.took_part), self.lang));
         }
 
         let description = remarks::remarks(self.checked, self.lang);
         if !description.is_empty() {
-            text.push_str(&self.heading("其他说明", "Notes"));
+            text.push_str(&heading(self.lang.pick("其他说明", "Notes")));
             text.push_str(&description);
         }
         text
     }
 
-    fn render_limitations(&self) -> String {
-        let lang = self.lang;
-        let mut text =
-            self.heading("只凭这一份档案，还不能证明：", "What this record alone does not prove:");
-        for (number, limit) in (1_u32..).zip(RECORD_LIMITS) {
-            let gap = lang.pick("", " ");
-            text.push_str(&wrap_hanging(
-                &format!("  {number}. "),
-                &format!("{}{gap}{}", limit.what(lang), limit.remedy(lang)),
-            ));
-        }
-        text
-    }
-
-    fn render_conclusion(&self, checked: &Checked) -> String {
-        let lang = self.lang;
-        let sentence = conclude(checked, lang);
-        let style = if checked.holds() { GOOD } else { BAD };
-        let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
+    fn render_conclusion(&self) -> String {
+        let Self { lang, checked, .. } = *self;
+        let conclusion = write_conclusion(&conclude(checked, lang), checked.holds(), lang);
         // The URL is not wrapped, so that it can be copied.
         let address = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());
-        let address = address.map_or_else(String::new, |address| {
-            format!("{}\n", printable(&address, MAX_URL_CHARS))
-        });
-        format!("\n{}\n{address}", paint(style, lines.trim_end()))
+        let address = address.map_or_default(|address| printable(&address, MAX_URL_CHARS) + "\n");
+        format!("\n{conclusion}{address}")
     }
 }
 
@@ -425,21 +352,13 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
 
     if let Some(kept) = &checked.checkpoint {
         let found = match &kept.outcome {
-            Ok(checkpoint) => match lang {
-                Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => {
-                    format!("matches the first {} entries of the log", checkpoint.size)
-                }
-            },
+            Ok(checkpoint) => describe_matching_checkpoint(checkpoint, lang),
             Err(fault) if checked.has_newer_checkpoint() => {
-                format!(
-                    "{}{}",
-                    fault.say(lang),
-                    lang.pick(
-                        "，要有后来的公开记录才能比对",
-                        "; the later entries are needed for comparison"
-                    )
-                )
+                let advice = lang.pick(
+                    "，要有后来的公开记录才能比对",
+                    "; the later entries are needed for comparison",
+                );
+                fault.say(lang) + advice
             }
             Err(_) if kept.agreement == Agreement::OtherPoll => {
                 lang.pick("是另一次表决的防改码", "belongs to another poll").to_owned()
@@ -529,14 +448,6 @@ Agreement::Contradicted => {
     }
     };
     sentence.to_owned()
-}
-
-/// Labels a failed check's description as a requirement, or it would read as if it had passed.
-const fn requirement_prefix(status: Status, lang: Language) -> &'static str {
-    match status {
-        Status::Failed | Status::Impossible => lang.pick("要求：", "required: "),
-        Status::Passed | Status::NotReached => "",
-    }
 }
 
 fn format_figure(figure: Figure, lang: Language) -> String {

@@ -329,13 +329,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
         receipts: (receipts.len() > 1).then_some(receipts.as_slice()),
         stamps: checked.beside.stamps_to_json(),
         extracts: checked.beside.extracts_to_json(),
-        not_proven: RECORD_LIMITS
-            .iter()
-            .map(|limit| NotProven {
-                code: limit.code(),
-                text: limit.what(Language::English).to_owned(),
-            })
-            .collect(),
+        not_proven: RECORD_LIMITS.map(NotProven::from).into(),
     })
 }
 

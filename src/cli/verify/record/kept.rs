@@ -2,7 +2,7 @@
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
-use yepiao_election::language::Text;
+use yepiao_election::language::{Language, Text};
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::Note;
@@ -57,6 +57,16 @@ impl Agreement {
 pub(in crate::cli) fn names_other_poll(note: &Note, origin: &str) -> bool {
     let poll = origin.rsplit_once('/').map_or(origin, |(_, poll)| poll);
     !note.to_string().contains(poll)
+}
+
+pub(in crate::cli) fn describe_matching_checkpoint(
+    checkpoint: &Checkpoint,
+    lang: Language,
+) -> String {
+    lang.select([
+        format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
+        format!("matches the first {} entries of the log", checkpoint.size),
+    ])
 }
 
 pub(super) struct KeptCheckpoint {

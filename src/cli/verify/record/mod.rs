@@ -18,7 +18,7 @@ use std::path::Path;
 
 pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
-pub(in crate::cli) use kept::{OTHER_POLL, names_other_poll};
+pub(in crate::cli) use kept::{OTHER_POLL, describe_matching_checkpoint, names_other_poll};
 pub(in crate::cli) use later::{address, entries};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::Disclosure;
@@ -34,7 +34,7 @@ use self::beside::{SidecarFiles, SidecarResults};
 use self::kept::{Agreement, KeptCheckpoint, KeptReceipt};
 use self::outcome::ShownResult;
 use super::Style;
-use super::input::{FileError, Input};
+use super::input::{FileError, InputError, read_note_bytes};
 use super::progress::Line;
 use super::subject::{Contents, Source, Subject};
 use crate::cli::files::{as_link, as_utf8};
@@ -46,9 +46,8 @@ pub(in crate::cli) fn audited(
     path: &Path,
     lang: Language,
 ) -> Result<(Record<Source>, AuditedRecord), CommandError> {
-    let mut line = Line::new(lang, 0);
     let record = open(path).map_err(|(path, obstacle)| CommandError(obstacle.line(path, lang)))?;
-    line.of(record.size());
+    let mut line = Line::new(lang, record.size());
     let audited = audit(&record, &mut |progress| line.update(progress));
     Ok((record, audited))
 }
@@ -145,9 +144,6 @@ pub(super) struct Checked {
     beside: SidecarResults,
 }
 
-/// The file that cannot be used, and why.
-type InputError<'p> = (&'p Path, FileError);
-
 impl Checked {
     /// Checks the record and the additional files.
     pub(super) fn new<'p>(
@@ -156,7 +152,6 @@ impl Checked {
         lang: Language,
     ) -> Result<Self, InputError<'p>> {
         let path = given.path;
-        let mut line = Line::new(lang, 0);
 
         // Read the additional files first, because the audit can take minutes.
         let older = given.older.map(|older| open(older)).transpose()?;
@@ -169,7 +164,7 @@ impl Checked {
             since.extend(entries(path).map_err(|obstacle| (path, obstacle))?);
         }
 
-        line.of(newer.size());
+        let mut line = Line::new(lang, newer.size());
         let record = audit(&newer, &mut |progress| line.update(progress));
         drop(line);
 
@@ -273,12 +268,7 @@ fn open(path: &Path) -> Result<Record<Source>, InputError<'_>> {
 
 /// Reads a signed note. A malformed note is an input error and does not invalidate the record.
 fn note(path: &Path) -> Result<Note, InputError<'_>> {
-    let bytes = match as_link(path) {
-        Some(link) => link.as_bytes().to_vec(),
-        None => Input::open(path)
-            .and_then(|input| input.beginning(MAX_NOTE))
-            .map_err(|obstacle| (path, obstacle))?,
-    };
+    let bytes = read_note_bytes(path).map_err(|obstacle| (path, obstacle))?;
     parse_saved_note(&bytes).map_err(|fault| (path, FileError::from_note_fault(fault, &bytes)))
 }
 
