@@ -96,20 +96,12 @@ fn confirm_against_notice(
 ) -> Result<bool, CommandError> {
     let weborigin = &printable(weborigin, 200);
     let uuid = &printable(uuid, 200);
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n"
-            )
-        }
-        Language::English => {
-            format!(
-                "The slips link to:\n  {weborigin}\n\
-                 Poll ID:\n  {uuid}\n\
-                 Compare both with the posted notice and its public page.\n"
-            )
-        }
-    };
+    let text = lang.select([
+        format!("通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n"),
+        format!("The slips link to:\n  {weborigin}\n\
+             Poll ID:\n  {uuid}\n\
+             Compare both with the posted notice and its public page.\n"),
+    ]);
     print(&wrap_prose(&text), lang)?;
 
     let asked = [
@@ -129,20 +121,18 @@ fn confirm_against_notice(
             // A notice may omit the scheme, which is always HTTPS.
             let same =
                 normalised == expected || expected.strip_prefix("https://") == Some(normalised);
-            (!same).then(|| match lang {
-                Language::Chinese => {
+            (!same).then(|| {
+                lang.select([
                     format!(
                         "公告上是“{}”，名单里却是“{expected}”：请勿制作资格码，先问清楚",
                         printable(entered, 200)
-                    )
-                }
-                Language::English => {
+                    ),
                     format!(
                         "the notice says {}, but the list says {expected}. Find out why before \
                          you make any slips",
                         printable(entered, 200)
-                    )
-                }
+                    ),
+                ])
             })
         };
         match confirm_value(optional_text(matches, name), prompt, describe_mismatch, lang)? {
@@ -200,27 +190,23 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
     let argument = as_argument(&private);
     let private = shown(&private);
     let points = shown(&points);
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "做好了 {count} 个投票资格码，已读回核对。\n\
-                 {points}：请交回系统，不要给别人：它说明哪张选票是谁的（打不开选票）。\n\
-                 {private}：全部资格码，用口令加密，自己保管。谁打得开它，谁就能替所有人投票。\n\
-                 要印通知单时运行：yepiao credentials slips --private {argument} --out 通知单.csv\n"
-            )
-        }
-        Language::English => {
-            format!(
-                "Generated and verified {count} credentials.\n\
-                 {points}: upload this to the service, and share it with nobody else. It links \
-                 ballots to voters, but cannot decrypt them.\n\
-                 {private}: keep this safe. It contains every credential, encrypted with your \
-                 passphrase. Anyone who can open it can vote as any owner.\n\
-                 To print the slips, run: yepiao credentials slips --private {argument} --out \
-                 slips.csv\n"
-            )
-        }
-    };
+    let text = lang.select([
+        format!(
+            "做好了 {count} 个投票资格码，已读回核对。\n\
+             {points}：请交回系统，不要给别人：它说明哪张选票是谁的（打不开选票）。\n\
+             {private}：全部资格码，用口令加密，自己保管。谁打得开它，谁就能替所有人投票。\n\
+             要印通知单时运行：yepiao credentials slips --private {argument} --out 通知单.csv\n"
+        ),
+        format!(
+            "Generated and verified {count} credentials.\n\
+             {points}: upload this to the service, and share it with nobody else. It links \
+             ballots to voters, but cannot decrypt them.\n\
+             {private}: keep this safe. It contains every credential, encrypted with your \
+             passphrase. Anyone who can open it can vote as any owner.\n\
+             To print the slips, run: yepiao credentials slips --private {argument} --out \
+             slips.csv\n"
+        ),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }
@@ -241,17 +227,13 @@ fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandErr
 
     let count = list.len();
     let out = shown(out);
-    let text = match lang {
-        Language::Chinese => {
-            format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n")
-        }
-        Language::English => {
-            format!(
-                "{out}: {count} slips, not encrypted. Delete the file as soon as they are \
-                 printed, and never send it by chat or email.\n"
-            )
-        }
-    };
+    let text = lang.select([
+        format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n"),
+        format!(
+            "{out}: {count} slips, not encrypted. Delete the file as soon as they are \
+             printed, and never send it by chat or email.\n"
+        ),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

@@ -240,9 +240,11 @@ impl Inputs<'_> {
         let outcome = parse_saved_note(bytes).map_err(CheckpointFault::from);
         let outcome = outcome.and_then(|note| Ok(Checkpoint::open(&note, &anchor.log, &[])?.0));
         let lang = self.lang;
-        let words = |checkpoint: &Checkpoint| match lang {
-            Language::Chinese => format!("公开记录 {} 条，签名是真的", checkpoint.size),
-            Language::English => format!("valid signature, covering {} entries", checkpoint.size),
+        let words = |checkpoint: &Checkpoint| {
+            lang.select([
+                format!("公开记录 {} 条，签名是真的", checkpoint.size),
+                format!("valid signature, covering {} entries", checkpoint.size),
+            ])
         };
         findings.step(lang.pick("防改码", "Head"), outcome, words, lang)
     }
@@ -253,9 +255,11 @@ impl Inputs<'_> {
         let index = receipt.leaf.index;
         let lang = self.lang;
         let outcome = receipt.verify_in(checkpoint, proof);
-        let words = |(): &()| match lang {
-            Language::Chinese => format!("第 {index} 条就是这张选票"),
-            Language::English => format!("entry {index} is this ballot"),
+        let words = |(): &()| {
+            lang.select([
+                format!("第 {index} 条就是这张选票"),
+                format!("entry {index} is this ballot"),
+            ])
         };
         findings.log_checked = true;
         findings.step(lang.pick("公开记录", "Log"), outcome, words, lang);

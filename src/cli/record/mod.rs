@@ -102,12 +102,10 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let signed = closing.signatures.len();
     let opened = parts.len();
     let name = shown(new);
-    let text = match lang {
-        Language::Chinese => format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
-        Language::English => {
-            format!("{name}: {signed} signatures, {opened} new partial decryptions\n")
-        }
-    };
+    let text = lang.select([
+        format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
+        format!("{name}: {signed} signatures, {opened} new partial decryptions\n"),
+    ]);
     print(&text, lang)?;
     Ok(Exit::Good)
 }

@@ -85,10 +85,11 @@ impl Page<'_> {
             } else {
                 format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS))
             };
-            let line = match (layout.heading_line, lang) {
-                (Some(line), Language::Chinese) => format!("列名在第 {line} 行"),
-                (Some(line), Language::English) => format!("headings on line {line}"),
-                (None, _) => lang
+            let line = match layout.heading_line {
+                Some(line) => {
+                    lang.select([format!("列名在第 {line} 行"), format!("headings on line {line}")])
+                }
+                None => lang
                     .pick(
                         "没有列名，按内容认定",
                         "no headings; columns detected from their content",
@@ -134,10 +135,7 @@ impl Page<'_> {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
         let sheet = sheet
             .map_or_default(|layout| format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS)));
-        match self.lang {
-            Language::Chinese => format!("{sheet}第 {} 行", at.line),
-            Language::English => format!("{sheet}line {}", at.line),
-        }
+        self.lang.select([format!("{sheet}第 {} 行", at.line), format!("{sheet}line {}", at.line)])
     }
 
     /// Lists the rows that need review, grouped by reason so that similar ones can be fixed
@@ -178,10 +176,11 @@ impl Page<'_> {
                     );
                 }
                 if let Some(count) = cause.map(|rows| rows.len()).filter(|count| *count > 1) {
-                    line.push_str(&match self.lang {
-                        Language::Chinese => format!("（共 {count} 行）"),
-                        Language::English => format!(" ({count} rows)"),
-                    });
+                    line.push_str(
+                        &self
+                            .lang
+                            .select([format!("（共 {count} 行）"), format!(" ({count} rows)")]),
+                    );
                 }
                 let others: Vec<String> =
                     wait.others.iter().take(EXAMPLES).map(|at| self.format_position(*at)).collect();
@@ -210,14 +209,10 @@ impl Page<'_> {
         let Some(first) = self.preview.skipped.first() else { return String::new() };
         let count = self.preview.skipped.len();
         let first = self.format_position(*first);
-        let what = match self.lang {
-            Language::Chinese => {
-                format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）")
-            }
-            Language::English => {
-                format!("skipped {count} lines of totals, headings or notes (the first is {first})")
-            }
-        };
+        let what = self.lang.select([
+            format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）"),
+            format!("skipped {count} lines of totals, headings or notes (the first is {first})"),
+        ]);
         format!("\n{}", wrap_hanging("", &what))
     }
 
@@ -323,28 +318,24 @@ impl Page<'_> {
         let corrected = self.preview.corrected.len();
         let checks = self.preview.notes().iter().any(|note| note.check);
 
-        let sentence = match (waiting, self.lang) {
-            (0, Language::Chinese) if checks => {
-                format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。")
-            }
-            (0, Language::English) if checks => {
+        let sentence = match waiting {
+            0 if checks => self.lang.select([
+                format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。"),
                 format!(
                     "The rows that were read can be imported, but check the items marked “!”; \
                      {corrected} corrections."
-                )
-            }
-            (0, Language::Chinese) => format!("每一行都可以用；更正了 {corrected} 处。"),
-            (0, Language::English) => {
-                format!("Every row can be imported; {corrected} corrections.")
-            }
-            (_, Language::Chinese) => {
-                format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。")
-            }
-            (_, Language::English) => {
+                ),
+            ]),
+            0 => self.lang.select([
+                format!("每一行都可以用；更正了 {corrected} 处。"),
+                format!("Every row can be imported; {corrected} corrections."),
+            ]),
+            _ => self.lang.select([
+                format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。"),
                 format!(
                     "{waiting} rows need review and are not counted yet; {corrected} corrections."
-                )
-            }
+                ),
+            ]),
         };
         format!("\n{}", wrap_hanging("", &sentence))
     }

@@ -343,41 +343,29 @@ fn describe_possible_loss(
 
 /// The message for a log that lacks entries and does not resume, with the operator's options.
 fn describe_unaccepted_loss(poll: &PollId, entries: u64, since: &str, lang: Language) -> String {
-    match lang {
-        Language::Chinese => {
-            format!(
-                "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。\
-                 确实没有，就在命令后面加上 --accept-loss：公开记录会写明缺了什么，{since} \
-                 以后投票的业主要再投一次"
-            )
-        }
-        Language::English => {
-            format!(
-                "{poll}: the backup is older than the checkpoint and is missing {entries} entries \
-                 written after {since}. Look for a newer backup first. If there is none, add \
-                 --accept-loss: the public log will say what is missing, and anyone who voted after \
-                 {since} has to vote again"
-            )
-        }
-    }
+    lang.select([
+        format!(
+            "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。\
+             确实没有，就在命令后面加上 --accept-loss：公开记录会写明缺了什么，{since} \
+             以后投票的业主要再投一次"
+        ),
+        format!(
+            "{poll}: the backup is older than the checkpoint and is missing {entries} entries \
+             written after {since}. Look for a newer backup first. If there is none, add \
+             --accept-loss: the public log will say what is missing, and anyone who voted after \
+             {since} has to vote again"
+        ),
+    ])
 }
 
 /// The message for a log that resumes although entries are lost. It says who must vote again.
 fn describe_accepted_loss(poll: &PollId, entries: u64, since: &str, lang: Language) -> String {
-    match lang {
-        Language::Chinese => {
-            format!(
-                "{poll}: 缺 {entries} 条记录，公开记录已经写明，继续。请通知 {since} 以后投票的业主再投一次，或者用纸质选票；投票已经截止的，\
-                 由组长决定：照常计票（档案会写明缺了什么），或者取消表决，重新发起\n"
-            )
-        }
-        Language::English => {
-            format!(
-                "{poll}: resumed without {entries} entries, and the public log records the loss. Ask \
-                 everybody who voted after {since} to vote again, or on paper. If voting has ended, \
-                 the chair either counts the remaining ballots, with the loss noted in the record, \
-                 or cancels the poll and starts a new one\n"
-            )
-        }
-    }
+    lang.select([
+        format!("{poll}: 缺 {entries} 条记录，公开记录已经写明，继续。请通知 {since} 以后投票的业主再投一次，或者用纸质选票；投票已经截止的，\
+             由组长决定：照常计票（档案会写明缺了什么），或者取消表决，重新发起\n"),
+        format!("{poll}: resumed without {entries} entries, and the public log records the loss. Ask \
+             everybody who voted after {since} to vote again, or on paper. If voting has ended, \
+             the chair either counts the remaining ballots, with the loss noted in the record, \
+             or cancels the poll and starts a new one\n"),
+    ])
 }

@@ -95,14 +95,14 @@ fn check_outside_backups(
 fn describe_new_secrets(path: &Path, lang: Language) -> String {
     let path = shown(path);
 
-    match lang {
-        Language::Chinese => format!(
+    lang.select([
+        format!(
             "已新建密钥文件：{path}\n\
              请现在就把它另存一份，不要和备份放在一起。没有它，数据库和备份都打不开。"
         ),
-        Language::English => format!(
+        format!(
             "Created new secrets: {path}\n\
              Keep a copy away from your backups. You cannot read your data without it."
         ),
-    }
+    ])
 }

@@ -65,19 +65,15 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
 
     let table_count = tables.len();
     let row_count = tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add);
-    match lang {
-        Language::Chinese => {
-            format!(
-                "搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"
-            )
-        }
-        Language::English => {
-            format!(
-                "Moved {row_count} rows in {table_count} tables. Both databases match, and \
-                 {log_count} logs are intact."
-            )
-        }
-    }
+    lang.select([
+        format!(
+            "搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"
+        ),
+        format!(
+            "Moved {row_count} rows in {table_count} tables. Both databases match, and \
+             {log_count} logs are intact."
+        ),
+    ])
 }
 
 fn describe_fault(error: &MoveError, lang: Language) -> CommandError {

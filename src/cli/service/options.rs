@@ -465,16 +465,16 @@ pub(super) fn check_sqlite_url(
     let file = printable(path, 4096);
     if let Some(journal) = store::find_orphaned_journal(path) {
         let journal = shown(&journal);
-        return Err(CommandError(match lang {
-            Language::Chinese => format!(
+        return Err(CommandError(lang.select([
+            format!(
                 "{file} 不在，它最新的记录还在 {journal} 里：别删。把 {file} 放回原处；或者把 \
                  {journal} 移到它旁边，两个文件一起用 yepiao restore 恢复"
             ),
-            Language::English => format!(
+            format!(
                 "{file} is not there, and its newest entries are in {journal}: keep that. Put \
                  {file} back, or move {journal} beside it and take both with yepiao restore"
             ),
-        }));
+        ])));
     }
 
     if must_exist && store::is_sqlite_file_missing(path) {

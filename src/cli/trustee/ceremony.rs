@@ -236,73 +236,56 @@ fn describe_progress(
     let members = shape.members();
     let threshold = shape.threshold();
     let place = shown(folder);
-    let mut text = match lang {
-        Language::Chinese => {
-            format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n")
-        }
-        Language::English => {
-            format!(
-                "You are member {index} of {members}; {threshold} are needed to decrypt the \
-                 totals.\n"
-            )
-        }
-    };
+    let mut text = lang.select([
+        format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n"),
+        format!(
+            "You are member {index} of {members}; {threshold} are needed to decrypt the \
+             totals.\n"
+        ),
+    ]);
 
     for (step, _) in &progress.publish {
         let name = file_name(*step, index);
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number())
-            }
-            Language::English => format!(
-                "Round {}: {name} is ready; send it to every other member.\n",
-                step.number()
-            ),
-        });
+        text.push_str(&lang.select([
+            format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number()),
+            format!("Round {}: {name} is ready; send it to every other member.\n", step.number()),
+        ]));
     }
 
     if let Some(certificates) = &progress.certificates {
         let code = certificates.spoken();
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n")
-            }
-            Language::English => {
-                format!(
-                    "Read these digits to the other members by phone. They must match:\n  {code}\n"
-                )
-            }
-        });
+        text.push_str(&lang.select([
+            format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n"),
+            format!(
+                "Read these digits to the other members by phone. They must match:\n  {code}\n"
+            ),
+        ]));
     }
 
     if let Some((step, missing)) = &progress.missing {
         let names = missing.iter().map(|member| file_name(*step, *member)).collect::<Vec<_>>();
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、"))
-            }
-            Language::English => {
-                format!(
-                    "Still missing from {place}: {}.\n\
-                     Once you have them, run the same command again.\n",
-                    names.join(", ")
-                )
-            }
-        });
+        text.push_str(&lang.select([
+            format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、")),
+            format!(
+                "Still missing from {place}: {}.\n\
+                 Once you have them, run the same command again.\n",
+                names.join(", ")
+            ),
+        ]));
     }
 
     if progress.joint.is_some() {
-        text.push_str(&match lang {
-            Language::Chinese => format!(
+        text.push_str(&lang.select([
+            format!(
                 "共管钥匙做好了：{JOINT}，请交给主持人，它是公开的。\n\
                  等其他成员的程序也说做好了，才算完成。自己的钥匙文件和口令保管好，开票时要用。\n"
             ),
-            Language::English => format!(
+            format!(
                 "The joint key is ready: {JOINT}. Give it to the organiser; it is public.\n\
                  The ceremony is complete once every member sees this message. Keep your key \
                  file and passphrase for decryption.\n"
             ),
-        });
+        ]));
     }
     text
 }

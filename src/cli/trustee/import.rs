@@ -70,23 +70,15 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     key::create(private, &custody, matches, lang)?.finish()?;
 
     let private = shown(private);
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "收下了，已读回核对：{private}\n公钥（请与保管人名单核对）：\n  {public}\n\
-                 以后只用 {private} 签名、开票。belenios-tool 的那几个文件没有“只签一份”的锁：请删掉，绝不要再用它们解密。\n"
-            )
-        }
-        Language::English => {
-            format!(
-                "Imported and verified: {private}\n\
-                 Public key (compare with the list of trustees):\n\
-                 \x20 {public}\n\
-                 From now on sign and decrypt with {private} only. The belenios-tool files cannot be \
-                 locked to one statement, so delete them and never decrypt with them.\n"
-            )
-        }
-    };
+    let text = lang.select([
+        format!("收下了，已读回核对：{private}\n公钥（请与保管人名单核对）：\n  {public}\n\
+             以后只用 {private} 签名、开票。belenios-tool 的那几个文件没有“只签一份”的锁：请删掉，绝不要再用它们解密。\n"),
+        format!("Imported and verified: {private}\n\
+             Public key (compare with the list of trustees):\n\
+             \x20 {public}\n\
+             From now on sign and decrypt with {private} only. The belenios-tool files cannot be \
+             locked to one statement, so delete them and never decrypt with them.\n"),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

@@ -53,30 +53,22 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     let private = shown(private);
     let public = shown(public);
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "钥匙做好了，已读回核对。\n\
-                 公钥：{shown_key}\n\n\
-                 请做三件事：\n\
-                 1. 把 {public} 交给主持人。它是公开的。\n\
-                 2. {private} 自己保管，不交给任何人；口令另外记好。两样缺了任何一样，票就开不出来，没有人能补。\n\
-                 3. 可以把 {private} 抄一份到另一个 U 盘，锁好。注意：备份不知道您后来签过什么，签名以后不要再用备份。\n"
-            )
-        }
-        Language::English => {
-            format!(
-                "Your key has been generated and verified.\n\
-                 Public key: {shown_key}\n\n\
-                 Please do three things:\n\
-                 1. Give {public} to the organiser. It is public.\n\
-                 2. Keep {private}, give it to nobody, and remember the passphrase. If you lose \
-                 either, nobody can decrypt the totals.\n\
-                 3. You may keep a copy of {private} on another disk, locked away. A copy does not \
-                 record what you sign, so never use it after signing.\n"
-            )
-        }
-    };
+    let text = lang.select([
+        format!("钥匙做好了，已读回核对。\n\
+             公钥：{shown_key}\n\n\
+             请做三件事：\n\
+             1. 把 {public} 交给主持人。它是公开的。\n\
+             2. {private} 自己保管，不交给任何人；口令另外记好。两样缺了任何一样，票就开不出来，没有人能补。\n\
+             3. 可以把 {private} 抄一份到另一个 U 盘，锁好。注意：备份不知道您后来签过什么，签名以后不要再用备份。\n"),
+        format!("Your key has been generated and verified.\n\
+             Public key: {shown_key}\n\n\
+             Please do three things:\n\
+             1. Give {public} to the organiser. It is public.\n\
+             2. Keep {private}, give it to nobody, and remember the passphrase. If you lose \
+             either, nobody can decrypt the totals.\n\
+             3. You may keep a copy of {private} on another disk, locked away. A copy does not \
+             record what you sign, so never use it after signing.\n"),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

@@ -187,10 +187,10 @@ impl Material {
         let statement = &request.statement;
         let code = digest.spoken();
 
-        let mut text = match lang {
-            Language::Chinese => format!("核对通过：{name}（{uuid}）\n"),
-            Language::English => format!("The record is valid: {name} ({uuid})\n"),
-        };
+        let mut text = lang.select([
+            format!("核对通过：{name}（{uuid}）\n"),
+            format!("The record is valid: {name} ({uuid})\n"),
+        ]);
         if let Some(part) = &report.participation {
             let entitled = format_weight(part.entitled, lang);
             let took_part = format_weight(part.took_part, lang);
@@ -200,43 +200,37 @@ impl Material {
             ]));
         }
 
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!(
-                    "计入的电子选票 {} 张，纸质表决 {} 人，公开记录 {} 条\n",
-                    log.counting, log.papers, log.leaves
-                )
-            }
-            Language::English => {
-                format!(
-                    "{} electronic ballots counted, {} paper ballots, {} log entries\n",
-                    log.counting, log.papers, log.leaves
-                )
-            }
-        });
+        text.push_str(&lang.select([
+            format!(
+                "计入的电子选票 {} 张，纸质表决 {} 人，公开记录 {} 条\n",
+                log.counting, log.papers, log.leaves
+            ),
+            format!(
+                "{} electronic ballots counted, {} paper ballots, {} log entries\n",
+                log.counting, log.papers, log.leaves
+            ),
+        ]));
         text.extend(warnings.iter().flat_map(|warning| [warning, "\n"]));
-        text.push_str(&match (lang, matching_checkpoints) {
-            (Language::Chinese, 0) => {
+        text.push_str(&match matching_checkpoints {
+            0 => lang.select([
                 "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n"
-                    .to_owned()
-            }
-            (Language::Chinese, _) => format!("与您保存的 {matching_checkpoints} 份防改码一致\n"),
-            (Language::English, 0) => {
+                    .to_owned(),
                 "No saved checkpoint was given (--checkpoint), so this check cannot detect a \
                  truncated log\n"
-                    .to_owned()
-            }
-            (Language::English, _) => {
-                format!("Saved checkpoints that match the log: {matching_checkpoints}\n")
-            }
+                    .to_owned(),
+            ]),
+            _ => lang.select([
+                format!("与您保存的 {matching_checkpoints} 份防改码一致\n"),
+                format!("Saved checkpoints that match the log: {matching_checkpoints}\n"),
+            ]),
         });
 
-        text.push_str(&match lang {
-            Language::Chinese => format!(
+        text.push_str(&lang.select([
+            format!(
                 "\n将要签名的声明：\n  {statement}\n它的摘要：\n  {digest}\n\
                  请与其他保管人通电话，逐位核对这些数字，人人都应相同：\n  {code}\n"
             ),
-            Language::English => format!(
+            format!(
                 "\nThe statement to be signed:\n\
                  \x20 {statement}\n\
                  Its digest:\n\
@@ -244,15 +238,15 @@ impl Material {
                  Compare these digits with the other trustees by phone. They must match:\n\
                  \x20 {code}\n"
             ),
-        });
+        ]));
         text
     }
 }
 
 /// Formats a number of people and their area, as in `350 人，31,250.00 ㎡`.
 fn format_weight(Weight { people, area }: Weight, lang: Language) -> String {
-    match lang {
-        Language::Chinese => format!("{people} 人，{} 平方米", SquareMetres(area)),
-        Language::English => format!("{people} people, {} m²", SquareMetres(area)),
-    }
+    lang.select([
+        format!("{people} 人，{} 平方米", SquareMetres(area)),
+        format!("{people} people, {} m²", SquareMetres(area)),
+    ])
 }

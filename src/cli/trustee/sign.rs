@@ -93,22 +93,22 @@ fn compare_digits(
 
     let describe_mismatch = |heard: &str| {
         let group = find_digit_mismatch(request.statement.digest(), heard)?;
-        Some(match (group, lang) {
-            (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
-            (0, Language::English) => {
+        Some(match group {
+            0 => lang.select([
+                "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
                 "enter all 13 groups of three digits, as the other trustee reads them out"
-                    .to_owned()
-            }
-            (group, Language::Chinese) => {
+                    .to_owned(),
+            ]),
+            group => lang.select([
                 format!(
                     "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他保管人和监督人"
-                )
-            }
-            (group, Language::English) => format!(
-                "group {group} differs. Ask to hear it again. If it still differs, you have \
-                 different records: do not sign, and tell the other trustees and the supervisor \
-                 at once"
-            ),
+                ),
+                format!(
+                    "group {group} differs. Ask to hear it again. If it still differs, you have \
+                     different records: do not sign, and tell the other trustees and the supervisor \
+                     at once"
+                ),
+            ]),
         })
     };
 

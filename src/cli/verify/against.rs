@@ -52,53 +52,47 @@ impl Against {
         };
 
         match self.outcome {
-            Comparison::Continues { events } if self.same_length => match lang {
-                Language::Chinese => format!("与旧文件完全相同，共 {events} 条记录"),
-                Language::English => format!("the two files are the same: {events} events"),
-            },
-            Comparison::Continues { events } => match lang {
-                Language::Chinese => format!("旧文件的 {events} 条记录都原样在开头"),
-                Language::English => format!("all {events} of its events are here, unchanged"),
-            },
+            Comparison::Continues { events } if self.same_length => lang.select([
+                format!("与旧文件完全相同，共 {events} 条记录"),
+                format!("the two files are the same: {events} events"),
+            ]),
+            Comparison::Continues { events } => lang.select([
+                format!("旧文件的 {events} 条记录都原样在开头"),
+                format!("all {events} of its events are here, unchanged"),
+            ]),
             Comparison::Differs { offset, event } => {
                 let record = record(event);
-                match lang {
-                    Language::Chinese => {
-                        format!(
-                            "从字节 {offset} 起不同{record}：旧文件里有的内容被改过，或这是两次不同的选举"
-                        )
-                    }
-                    Language::English => format!(
+                lang.select([
+                    format!(
+                        "从字节 {offset} 起不同{record}：旧文件里有的内容被改过，或这是两次不同的选举"
+                    ),
+                    format!(
                         "the files differ from byte {offset} on{record}: the older copy's \
                          content was changed, or these are two different elections"
                     ),
-                }
+                ])
             }
             Comparison::Shorter { offset, event } => {
                 let record = record(event);
-                match lang {
-                    Language::Chinese => {
-                        format!(
-                            "这份文件到字节 {offset} 就没有了{record}：旧文件后面的内容被删掉，或两份文件给反了"
-                        )
-                    }
-                    Language::English => format!(
+                lang.select([
+                    format!(
+                        "这份文件到字节 {offset} 就没有了{record}：旧文件后面的内容被删掉，或两份文件给反了"
+                    ),
+                    format!(
                         "this file ends at byte {offset}{record}: the rest of the older copy's \
                          content was removed, or the two files were given the wrong way round"
                     ),
-                }
+                ])
             }
-            Comparison::Torn { offset } => match lang {
-                Language::Chinese => {
-                    format!(
-                        "旧文件自己不完整，到字节 {offset} 就断了；它有的内容都没有改。请换一份完整的旧文件"
-                    )
-                }
-                Language::English => format!(
+            Comparison::Torn { offset } => lang.select([
+                format!(
+                    "旧文件自己不完整，到字节 {offset} 就断了；它有的内容都没有改。请换一份完整的旧文件"
+                ),
+                format!(
                     "the older copy is incomplete and ends at byte {offset}, but matches up to \
                      there. Use a complete copy"
                 ),
-            },
+            ]),
         }
     }
 }

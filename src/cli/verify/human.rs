@@ -223,12 +223,10 @@ impl Page<'_> {
         text.push_str(&wrap_hanging("  ", scope));
         text.push_str(&line(self.lang.pick("有权投票  ", "eligible  "), *entitled));
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
-        text.push_str(&match self.lang {
-            Language::Chinese => format!("  选票      {ballots} 张，重投的只算最后一张\n"),
-            Language::English => {
-                format!("  ballots   {ballots}; only each voter's last ballot counts\n")
-            }
-        });
+        text.push_str(&self.lang.select([
+            format!("  选票      {ballots} 张，重投的只算最后一张\n"),
+            format!("  ballots   {ballots}; only each voter's last ballot counts\n"),
+        ]));
 
         if weighted {
             let note = self.lang.pick(
@@ -269,10 +267,7 @@ impl Page<'_> {
 
     fn render_question(&self, number: u32, counted: &Counted<'_>) -> String {
         let lang = self.lang;
-        let head = match lang {
-            Language::Chinese => format!("  第 {number} 题  "),
-            Language::English => format!("  Question {number}: "),
-        };
+        let head = lang.select([format!("  第 {number} 题  "), format!("  Question {number}: ")]);
 
         let mut rows: Vec<(String, u64)> = counted
             .answers

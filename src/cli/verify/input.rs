@@ -96,7 +96,8 @@ impl FileError {
                 "没有权限读取；请复制一份到自己的文件夹，或请管理员开放权限",
                 "permission denied; copy the file to a folder you own, or ask for access",
             ),
-            Self::Folder => lang.pick("这是文件夹；请指定里面的文件", "this is a folder; pass the file inside it"),
+            Self::Folder => lang
+                .pick("这是文件夹；请指定里面的文件", "this is a folder; pass the file inside it"),
             Self::OtherFolder => lang.pick(
                 "这个文件夹不是单独解压的选举档案或证据文件；请指定 record.zip 或 evidence.zip，或把它解压到一个空文件夹",
                 "this folder is not an unpacked record or evidence file, or has extra files; \
@@ -112,8 +113,12 @@ impl FileError {
             Self::Certificate(digest) => {
                 let code = group_digits(*digest);
                 return lang.select([
-                    format!("{file}：这是签名的计票结果，里面没有选票，不能重算，所以没有核对；请指定 record.zip 或公开页的网址，再看报告里的结果校验码是不是 {code}"),
-                    format!("{file}: a signed tally has no ballots to recount, so nothing was checked; pass record.zip or the poll's URL, and check that the report's result code is {code}"),
+                    format!(
+                        "{file}：这是签名的计票结果，里面没有选票，不能重算，所以没有核对；请指定 record.zip 或公开页的网址，再看报告里的结果校验码是不是 {code}"
+                    ),
+                    format!(
+                        "{file}: a signed tally has no ballots to recount, so nothing was checked; pass record.zip or the poll's URL, and check that the report's result code is {code}"
+                    ),
                 ]);
             }
             Self::NoteAlone => lang.pick(
@@ -128,8 +133,12 @@ impl FileError {
             Self::NotDownloaded { url, reason } => {
                 let url = printable(url, 400);
                 return lang.select([
-                    format!("{url}：没有下载到选举档案（{reason}）；请从公开页下载 record.zip，再指定文件"),
-                    format!("{url}: the record was not downloaded ({reason}); get record.zip from the poll's public page, and pass the file"),
+                    format!(
+                        "{url}：没有下载到选举档案（{reason}）；请从公开页下载 record.zip，再指定文件"
+                    ),
+                    format!(
+                        "{url}: the record was not downloaded ({reason}); get record.zip from the poll's public page, and pass the file"
+                    ),
                 ]);
             }
             Self::Special => lang.pick(
@@ -160,34 +169,26 @@ impl FileError {
             ),
             Self::NoNote(fault) => {
                 let fault = fault.say(lang);
-                return match lang {
-                    Language::Chinese => {
-                        format!(
-                            "{file}：不是回执或防改码，或者复制时损坏了（{fault}），没有查成；请用最初保存的那一份"
-                        )
-                    }
-                    Language::English => {
-                        format!(
-                            "{file}: not a receipt or checkpoint, or damaged when copied \
-                             ({fault}); use the file as it was first saved"
-                        )
-                    }
-                };
+                return lang.select([
+                    format!(
+                        "{file}：不是回执或防改码，或者复制时损坏了（{fault}），没有查成；请用最初保存的那一份"
+                    ),
+                    format!(
+                        "{file}: not a receipt or checkpoint, or damaged when copied \
+                         ({fault}); use the file as it was first saved"
+                    ),
+                ]);
             }
             Self::System(offset, error) => {
                 let error = printable(&error.to_string(), 200);
-                return match lang {
-                    Language::Chinese => {
-                        format!(
-                            "{file}：字节 {offset}：读不出来（系统原话：{error}）；请换一份，或检查磁盘"
-                        )
-                    }
-                    Language::English => {
-                        format!(
-                            "{file}: byte {offset}: cannot be read: {error}; try another copy, or check the disk"
-                        )
-                    }
-                };
+                return lang.select([
+                    format!(
+                        "{file}：字节 {offset}：读不出来（系统原话：{error}）；请换一份，或检查磁盘"
+                    ),
+                    format!(
+                        "{file}: byte {offset}: cannot be read: {error}; try another copy, or check the disk"
+                    ),
+                ]);
             }
         };
         format!("{file}{}{text}", lang.pick("：", ": "))

@@ -41,14 +41,10 @@ fn format_progress(lang: Language, length: u64, Progress { bytes, ballots }: Pro
         .min(100);
     let read = bytes >> 20;
     let all = length >> 20;
-    match lang {
-        Language::Chinese => {
-            format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张")
-        }
-        Language::English => {
-            format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots")
-        }
-    }
+    lang.select([
+        format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张"),
+        format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots"),
+    ])
 }
 
 #[cfg(test)]

@@ -43,10 +43,10 @@ fn prompt_for_selection(question: &Question, lang: Language) -> Result<Selection
     let min = question.min;
     let max = question.max;
     let what = if min == max { format!("{max}") } else { format!("{min}-{max}") };
-    print_error(&match lang {
-        Language::Chinese => format!("请输入 {what} 个编号，用空格隔开{blank}："),
-        Language::English => format!("enter {what} of the numbers, separated by spaces{blank}:"),
-    });
+    print_error(&lang.select([
+        format!("请输入 {what} 个编号，用空格隔开{blank}："),
+        format!("enter {what} of the numbers, separated by spaces{blank}:"),
+    ]));
 
     loop {
         let typed = line(lang)?;

@@ -186,18 +186,18 @@ fn build_code_prompt(sent: &Value, lang: Language) -> String {
     }
 
     let wait = sent.get("wait_seconds").and_then(Value::as_i64).unwrap_or(0);
-    match (lang, wait) {
-        (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
-        (Language::English, 0) => {
-            "a code was sent to your registered phone. Enter the code:".to_owned()
-        }
-        (Language::Chinese, _) => {
-            format!("这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码：")
-        }
-        (Language::English, _) => format!(
-            "your registered phone just received another code, so this one will be sent in \
-             {wait} s. Enter the code:"
-        ),
+    match wait {
+        0 => lang.select([
+            "验证码已发到名册上的手机。验证码：".to_owned(),
+            "a code was sent to your registered phone. Enter the code:".to_owned(),
+        ]),
+        _ => lang.select([
+            format!("这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码："),
+            format!(
+                "your registered phone just received another code, so this one will be sent in \
+                 {wait} s. Enter the code:"
+            ),
+        ]),
     }
 }
 

@@ -64,8 +64,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
     let [_, chair, ..] = &STAFF;
     let login = chair.login;
-    match lang {
-        Language::Chinese => format!(
+    lang.select([
+        format!(
             "空的演示小区已就绪。这里没有秘密，不能用于真实的表决。\n\n  \
              API={origin}/api\n\n\
              用法：docs/demo.md\n\
@@ -73,7 +73,7 @@ fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
              工作台：{origin}/desk （账号 {login}，密码 {password}）\n\n\
              按 Ctrl-C 停止，数据随即删除。\n"
         ),
-        Language::English => format!(
+        format!(
             "An empty community is ready. Nothing here is secret, so never use it for a real \
              vote.\n\n\
              \x20 API={origin}/api\n\n\
@@ -82,5 +82,5 @@ fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
              Console:    {origin}/desk ({login}, password {password})\n\n\
              Press Ctrl-C to stop and delete the data.\n"
         ),
-    }
+    ])
 }

@@ -237,12 +237,10 @@ fn program_name() -> String {
 
 fn voting_instructions(slip: &Slip, folder: &Folder, lang: Language) -> String {
     let Slip { room, name, serial, link, .. } = slip;
-    let mut text = match lang {
-        Language::Chinese => format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
-        Language::English => {
-            format!("Try voting with slip {serial} (owner {name}, home {room}):\n\n")
-        }
-    };
+    let mut text = lang.select([
+        format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
+        format!("Try voting with slip {serial} (owner {name}, home {room}):\n\n"),
+    ]);
     text.push_str(&qr::draw(link));
 
     let quoted_link = shell::quote(link);
@@ -253,16 +251,10 @@ fn voting_instructions(slip: &Slip, folder: &Folder, lang: Language) -> String {
     );
     let _ = writeln!(text, "\n  {link}\n\n{how}\n\n  {} vote {quoted_link}\n", program_name());
 
-    text.push_str(&wrap_prose(&match lang {
-        Language::Chinese => {
-            format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n")
-        }
-        Language::English => {
-            format!(
-                "Your code is in the last message at the demo SMS address above. More unused slips are in {others}.\n\n"
-            )
-        }
-    }));
+    text.push_str(&wrap_prose(&lang.select([
+        format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n"),
+        format!("Your code is in the last message at the demo SMS address above. More unused slips are in {others}.\n\n"),
+    ])));
     text
 }
 

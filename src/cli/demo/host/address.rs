@@ -121,15 +121,11 @@ impl Address {
 
     pub(crate) fn warning(&self, lang: Language) -> Option<String> {
         let listen = self.listen;
-        let warning = match lang {
-            Language::Chinese => format!(
-                "注意：演示在 {listen} 监听。能连上它的任何人都能操纵演示，不用密码，也能看到您填的一切。请不要填真实的个人信息。"
-            ),
-            Language::English => format!(
-                "Warning: listening on {listen}. Anyone on the network who can reach the demo \
-                 controls it without a password, and can read everything you enter."
-            ),
-        };
+        let warning = lang.select([
+            format!("注意：演示在 {listen} 监听。能连上它的任何人都能操纵演示，不用密码，也能看到您填的一切。请不要填真实的个人信息。"),
+            format!("Warning: listening on {listen}. Anyone on the network who can reach the demo \
+                 controls it without a password, and can read everything you enter."),
+        ]);
 
         self.is_shared.then(|| wrap_prose(&warning))
     }

@@ -216,9 +216,8 @@ pub(super) fn describe_fault(file: &Path, fault: RestoreError, lang: Language) -
 /// redo each.
 pub(in crate::cli) fn describe_undone_changes(since: Option<Timestamp>, lang: Language) -> String {
     let Some([local_since, since]) = since.map(describe_time) else { return String::new() };
-    match lang {
-        Language::Chinese => format!(
-            "{local_since} 以后办的事可能没有保存下来。请和每个小区的组长（工作台也会提醒）逐项核对，重办一遍：\n\
+    lang.select([
+        format!("{local_since} 以后办的事可能没有保存下来。请和每个小区的组长（工作台也会提醒）逐项核对，重办一遍：\n\
              \x20 · 通知单：挂失、作废的又能投票了，补发的不能用。请重新补发\n\
              \x20 · 人员：移除、解除职务的人又有了权限，改过的密码回到了原来的。请重新移除、重设\n\
              \x20 · 登录：程序令牌、换过的手机号、登录验证码的开关，都回到了备份的时候。请在“系统 → 登录安全”里核对，不该有的令牌再作废一次\n\
@@ -229,10 +228,8 @@ pub(in crate::cli) fn describe_undone_changes(since: Option<Timestamp>, lang: La
              \x20 · 撤下的内容：公告、正文、意见、答复又公开了，里面可能有个人信息。请马上重新撤下\n\
              \x20 · 记名表决、征求意见：这以后的答复不见了，修改和撤回的不算了。纸上的请重新录入；小区主页会请业主核对\n\
              \x20 · 联名：这以后的签名不见了，撤回的签名又算数了。联名的页面会请发起人和业主核对；不要向组长、委员提起有没有联名\n\
-             \x20 · 议事厅、公告栏：问题、答复、公告不见了，业委会的会议和变动也一样。请重新登记、发布；新的编号会跳过一段，不和丢了的重复\n"
-        ),
-        Language::English => format!(
-            "Changes made after {since} may have been lost. Go through this list with each chair \
+             \x20 · 议事厅、公告栏：问题、答复、公告不见了，业委会的会议和变动也一样。请重新登记、发布；新的编号会跳过一段，不和丢了的重复\n"),
+        format!("Changes made after {since} may have been lost. Go through this list with each chair \
              (the staff console shows it too):\n\
              \x20 · slips: replaced or voided slips work again, and their replacements do not; \
              reissue them\n\
@@ -254,7 +251,6 @@ pub(in crate::cli) fn describe_undone_changes(since: Option<Timestamp>, lang: La
              \x20 · petitions: signatures are gone, and withdrawn ones count again. Their pages \
              explain this. Never tell a chair whether a petition exists\n\
              \x20 · issues, replies, posts, committee meetings and changes: enter them again. \
-             Numbering skips ahead to avoid duplicates\n"
-        ),
-    }
+             Numbering skips ahead to avoid duplicates\n"),
+    ])
 }

@@ -30,22 +30,18 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
 
     let more = report.voids.len().saturating_sub(MAX_LISTED);
     if more > 0 {
-        text.push_str(&match lang {
-            Language::Chinese => format!("  · 还有 {more} 张作废的选票，用 --json 看全部\n"),
-            Language::English => {
-                format!("  · and {more} more voided; --json lists all of them\n")
-            }
-        });
+        text.push_str(&lang.select([
+            format!("  · 还有 {more} 张作废的选票，用 --json 看全部\n"),
+            format!("  · and {more} more voided; --json lists all of them\n"),
+        ]));
     }
 
     if let Some(cancelled) = &report.cancelled {
         let reason = printable(&cancelled.reason, TEXT);
-        let line = match lang {
-            Language::Chinese => format!("第 {} 条：表决取消。理由：{reason}", cancelled.index),
-            Language::English => {
-                format!("Entry {}: the poll was cancelled. Reason: {reason}", cancelled.index)
-            }
-        };
+        let line = lang.select([
+            format!("第 {} 条：表决取消。理由：{reason}", cancelled.index),
+            format!("Entry {}: the poll was cancelled. Reason: {reason}", cancelled.index),
+        ]);
         text.push_str(&wrap_hanging("  · ", &line));
     }
     text
@@ -53,49 +49,45 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
 
 /// Describes the log position of a receipt's ballot, and whether it counts.
 pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> String {
-    let place = match lang {
-        Language::Chinese => format!("这张选票在公开记录第 {index} 条"),
-        Language::English => format!("the ballot is entry {index} of the log"),
-    };
+    let place = lang.select([
+        format!("这张选票在公开记录第 {index} 条"),
+        format!("the ballot is entry {index} of the log"),
+    ]);
     let Some(ballot) = record.ballot(index) else { return place };
 
     let voids = &record.report.voids;
     let void = |by: u64| {
         voids.binary_search_by_key(&by, |void| void.index).ok().and_then(|at| voids.get(at))
     };
-    let status = match (ballot.fate, lang) {
-        (Fate::Counts, _) if record.report.stage == RecordStage::Cancelled => lang
+    let status = match ballot.fate {
+        Fate::Counts if record.report.stage == RecordStage::Cancelled => lang
             .pick(
                 "，表决已取消，所有选票都不计",
                 "; the poll was cancelled, so no ballots are counted",
             )
             .to_owned(),
-        (Fate::Counts, _) => match find_counted_area(record, ballot).map(SquareMetres) {
+        Fate::Counts => match find_counted_area(record, ballot).map(SquareMetres) {
             Some(area) => lang.select([
                 format!("，按 {area} ㎡ 计入结果"),
                 format!(", and counts with {area} m²"),
             ]),
             None => lang.pick("，计入结果", ", and counts").to_owned(),
         },
-        (Fate::Void(by), _) => {
+        Fate::Void(by) => {
             let reason = void(by).map_or_default(|void| describe_void_reason(void, lang));
             lang.select([
                 format!("，没有计入：第 {by} 条把它作废了。{reason}"),
                 format!(", but does not count: entry {by} voided it. {reason}"),
             ])
         }
-        (Fate::Replaced(by), Language::Chinese) => {
-            format!("，没有计入：同一位业主又投了一次，以第 {by} 条为准")
-        }
-        (Fate::Replaced(by), Language::English) => {
-            format!(", but does not count: the voter replaced it with entry {by}")
-        }
-        (Fate::Paper(by), Language::Chinese) => {
-            format!("，没有计入：同一位业主用了纸质选票，见第 {by} 条")
-        }
-        (Fate::Paper(by), Language::English) => {
-            format!(", but does not count: the voter voted on paper (entry {by})")
-        }
+        Fate::Replaced(by) => lang.select([
+            format!("，没有计入：同一位业主又投了一次，以第 {by} 条为准"),
+            format!(", but does not count: the voter replaced it with entry {by}"),
+        ]),
+        Fate::Paper(by) => lang.select([
+            format!("，没有计入：同一位业主用了纸质选票，见第 {by} 条"),
+            format!(", but does not count: the voter voted on paper (entry {by})"),
+        ]),
     };
     format!("{place}{status}")
 }
@@ -126,18 +118,18 @@ fn describe_loss(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, size, .. } = loss;
     let entries = size.saturating_sub(*kept);
     let last = size.saturating_sub(1);
-    match lang {
-        Language::Chinese => format!(
+    lang.select([
+        format!(
             "服务器从备份恢复过，丢了 {entries} 条记录（原来的第 {kept} 条到第 {last} 条，见第 \
              {index} 条）。这期间投的票没有计入，\
              除非那位业主后来又投了一次：请问清楚有没有通知到他们。"
         ),
-        Language::English => format!(
+        format!(
             "The service was restored from a backup and lost {entries} entries (originally \
              {kept} to {last}; see entry {index}). The lost votes do not count, so ask whether \
              everyone affected was told to vote again."
         ),
-    }
+    ])
 }
 
 /// Gives the number of receipts for lost ballots, and the voting weight missing from the result.
@@ -162,19 +154,13 @@ fn lost_votes(votes: LostVotes, figures: Edition, lang: Language) -> String {
 /// Explains that a saved checkpoint covers lost entries.
 pub(super) fn describe_lost_checkpoint(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, .. } = loss;
-    match lang {
-        Language::Chinese => {
-            format!(
-                "签名时的第 {kept} 条以后，在服务器从备份恢复时丢了，公开记录第 {index} 条写明了"
-            )
-        }
-        Language::English => {
-            format!(
-                "the entries it covers from {kept} onwards were lost in a restore (see entry \
-                 {index})"
-            )
-        }
-    }
+    lang.select([
+        format!("签名时的第 {kept} 条以后，在服务器从备份恢复时丢了，公开记录第 {index} 条写明了"),
+        format!(
+            "the entries it covers from {kept} onwards were lost in a restore (see entry \
+             {index})"
+        ),
+    ])
 }
 
 /// Explains that a receipt's ballot was lost, and whether the voter voted again.
@@ -192,42 +178,31 @@ pub(super) fn lost(
             .map(|ballot| ballot.index),
         _ => None,
     };
-    let next = match (lang, again) {
-        (Language::Chinese, Some(again)) => {
-            format!("；这位业主后来又投了一次，第 {again} 条计入结果")
-        }
-        (Language::English, Some(again)) => {
-            format!("; the voter voted again, and entry {again} counts")
-        }
-        (Language::Chinese, None) => {
-            "；这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议".to_owned()
-        }
-        (Language::English, None) => {
+    let next = match again {
+        Some(again) => lang.select([
+            format!("；这位业主后来又投了一次，第 {again} 条计入结果"),
+            format!("; the voter voted again, and entry {again} counts"),
+        ]),
+        None => lang.select([
+            "；这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议".to_owned(),
             "; the voter has no other electronic ballot, and should object unless they voted on \
              paper"
-                .to_owned()
-        }
+                .to_owned(),
+        ]),
     };
 
-    let lost = match lang {
-        Language::Chinese => {
-            format!("这张选票在服务器从备份恢复时丢了，没有计入（见第 {} 条）", loss.index)
-        }
-        Language::English => {
-            format!(
-                "the ballot was lost in a restore and does not count (see entry {})",
-                loss.index
-            )
-        }
-    };
+    let lost = lang.select([
+        format!("这张选票在服务器从备份恢复时丢了，没有计入（见第 {} 条）", loss.index),
+        format!("the ballot was lost in a restore and does not count (see entry {})", loss.index),
+    ]);
     format!("{lost}{next}")
 }
 
 fn describe_void_reason(void: &LoggedVoid, lang: Language) -> String {
     let reason = printable(&void.reason, TEXT);
     let authority = printable(&void.authority, TEXT);
-    match lang {
-        Language::Chinese => format!("理由：{reason}。决定人：{authority}"),
-        Language::English => format!("Reason: {reason}. Decided by: {authority}"),
-    }
+    lang.select([
+        format!("理由：{reason}。决定人：{authority}"),
+        format!("Reason: {reason}. Decided by: {authority}"),
+    ])
 }

@@ -214,16 +214,16 @@ impl RecordPage<'_> {
         }
 
         let log = self.report.log;
-        let line = match lang {
-            Language::Chinese => format!(
+        let line = lang.select([
+            format!(
                 "公开记录 {} 条：收到选票 {} 张，计入 {} 张；纸质选票 {} 人。",
                 log.leaves, log.ballots, log.counting, log.papers
             ),
-            Language::English => format!(
+            format!(
                 "The log has {} entries: {} ballots, of which {} count; {} paper ballots.",
                 log.leaves, log.ballots, log.counting, log.papers
             ),
-        };
+        ]);
         text.push_str(&wrap_hanging("  ", &line));
         text.push_str(&ballots::decisions(self.report, lang));
 
@@ -231,10 +231,10 @@ impl RecordPage<'_> {
             let names: Vec<String> =
                 self.report.cosigned.iter().map(|name| printable(name, TEXT)).collect();
             let names = names.join(lang.pick("、", ", "));
-            let line = match lang {
-                Language::Chinese => format!("防改码另有见证人签名：{names}。"),
-                Language::English => format!("Its checkpoint is cosigned by {names}."),
-            };
+            let line = lang.select([
+                format!("防改码另有见证人签名：{names}。"),
+                format!("Its checkpoint is cosigned by {names}."),
+            ]);
             text.push_str(&wrap_hanging("  ", &line));
         }
         text
@@ -259,10 +259,7 @@ impl RecordPage<'_> {
 
     fn render_item(&self, number: usize, item: &ShownItem<'_>, is_annulled: bool) -> String {
         let lang = self.lang;
-        let head = match lang {
-            Language::Chinese => format!("  第 {number} 项  "),
-            Language::English => format!("  Item {number}: "),
-        };
+        let head = lang.select([format!("  第 {number} 项  "), format!("  Item {number}: ")]);
         let mut text = wrap_hanging(&head, &printable(item.title, TEXT));
 
         let mut rows: Vec<(String, Figure)> =
@@ -465,63 +462,55 @@ fn format_figure(figure: Figure, lang: Language) -> String {
 /// Summarises the later log entries in one sentence.
 fn describe_later_entries(continued: &ContinuedLog, lang: Language) -> String {
     let later = continued.later;
-    match (continued.state.map(|state| state_word(state, lang)), lang) {
-        (Some(state), Language::Chinese) => {
-            format!("接在档案后面，多 {later} 条；表决后来到了“{state}”")
-        }
-        (None, Language::Chinese) => format!("接在档案后面，多 {later} 条"),
-        (Some(state), Language::English) => {
-            format!("{later} more entries continue the log; the poll's latest state is: {state}")
-        }
-        (None, Language::English) => format!("{later} more entries continue the log"),
+    match continued.state.map(|state| state_word(state, lang)) {
+        Some(state) => lang.select([
+            format!("接在档案后面，多 {later} 条；表决后来到了“{state}”"),
+            format!("{later} more entries continue the log; the poll's latest state is: {state}"),
+        ]),
+        None => lang.select([
+            format!("接在档案后面，多 {later} 条"),
+            format!("{later} more entries continue the log"),
+        ]),
     }
 }
 
 /// Describes the comparison with an older copy in one sentence.
 fn describe_comparison(against: RecordComparison, lang: Language) -> String {
-    match (against, lang) {
-        (RecordComparison::Continues { leaves, same: true }, Language::Chinese) => {
-            format!("公开记录完全相同，共 {leaves} 条")
-        }
-        (RecordComparison::Continues { leaves, same: true }, Language::English) => {
-            format!("the logs are the same: {leaves} entries")
-        }
-        (RecordComparison::Continues { leaves, same: false }, Language::Chinese) => {
-            format!("旧文件的 {leaves} 条记录都原样在开头")
-        }
-        (RecordComparison::Continues { leaves, same: false }, Language::English) => {
-            format!("all {leaves} of its entries are here, unchanged")
-        }
-        (RecordComparison::OtherPoll, _) => {
+    match against {
+        RecordComparison::Continues { leaves, same: true } => lang.select([
+            format!("公开记录完全相同，共 {leaves} 条"),
+            format!("the logs are the same: {leaves} entries"),
+        ]),
+        RecordComparison::Continues { leaves, same: false } => lang.select([
+            format!("旧文件的 {leaves} 条记录都原样在开头"),
+            format!("all {leaves} of its entries are here, unchanged"),
+        ]),
+        RecordComparison::OtherPoll => {
             lang.pick("旧文件是另一次表决的档案", "the older copy is from another poll").to_owned()
         }
-        (RecordComparison::Differs { index }, Language::Chinese) => {
+        RecordComparison::Differs { index } => lang.select([
             format!(
                 "公开记录第 {index} 条起不同：其中一份损坏了，或者被改过；请都重新下载，再比一次"
-            )
-        }
-        (RecordComparison::Differs { index }, Language::English) => {
+            ),
             format!(
                 "the logs differ from entry {index} on: one is damaged or was changed; download \
                  both again and retry"
-            )
-        }
-        (RecordComparison::Shorter { leaves }, Language::Chinese) => {
-            format!("这份的公开记录只有 {leaves} 条，旧文件还有更多：有的被删掉，或两份给反了")
-        }
-        (RecordComparison::Shorter { leaves }, Language::English) => {
+            ),
+        ]),
+        RecordComparison::Shorter { leaves } => lang.select([
+            format!("这份的公开记录只有 {leaves} 条，旧文件还有更多：有的被删掉，或两份给反了"),
             format!(
                 "this log ends after {leaves} entries, but the older one is longer: entries were \
                  removed, or the files were swapped"
-            )
-        }
-        (RecordComparison::Withdrawn, _) => lang
+            ),
+        ]),
+        RecordComparison::Withdrawn => lang
             .pick(
                 "旧文件里保管人交来的内容、结果或对结果的说明，新文件里没有了",
                 "the older copy has trustee data, a result or a disclosure that is missing here",
             )
             .to_owned(),
-        (RecordComparison::OtherStatement, _) => lang
+        RecordComparison::OtherStatement => lang
             .pick(
                 "保管人在旧文件里签的是另一个合计：有人签了两次",
                 "the older copy has a different signed statement, so someone signed twice",

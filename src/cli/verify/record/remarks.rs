@@ -57,50 +57,40 @@ pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
     let least = window.days.min;
     let most = window.days.max;
 
-    Some(match lang {
-        Language::Chinese => {
-            format!(
-                "投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。"
-            )
-        }
-        Language::English => format!(
-            "Voting lasted {days} days and {hours} hours, but the rules require {least} to \
-             {most} days. Check the notices for a published reason."
-        ),
-    })
+    Some(lang.select([
+        format!("投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。"),
+        format!("Voting lasted {days} days and {hours} hours, but the rules require {least} to \
+             {most} days. Check the notices for a published reason."),
+    ]))
 }
 
 /// Gives the totals with and without parking spaces, if they differ.
 fn describe_parking(report: &RecordReport, lang: Language) -> Option<String> {
     let totals = report.remarks.parking?;
-    let figures = |weight: Weight| match lang {
-        Language::Chinese => format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
-        Language::English => {
-            format!("{} owners with {} m²", weight.people, SquareMetres(weight.area))
-        }
+    let figures = |weight: Weight| {
+        lang.select([
+            format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
+            format!("{} owners with {} m²", weight.people, SquareMetres(weight.area)),
+        ])
     };
     let with = figures(totals.with_parking);
     let without = figures(totals.without_parking);
 
-    Some(match (lang, totals.parking_counts) {
-        (Language::Chinese, true) => {
-            format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。")
-        }
-        (Language::Chinese, false) => {
-            format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。")
-        }
-        (Language::English, true) => {
+    Some(match totals.parking_counts {
+        true => lang.select([
+            format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。"),
             format!(
                 "The rules include parking in the area, giving {with}. Without parking, there \
                  would be {without}."
-            )
-        }
-        (Language::English, false) => {
+            ),
+        ]),
+        false => lang.select([
+            format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。"),
             format!(
                 "The rules exclude parking from the area, giving {without}. With parking, there \
                  would be {with}."
-            )
-        }
+            ),
+        ]),
     })
 }
 
@@ -108,13 +98,11 @@ pub(super) fn describe_missing_cosigners(report: &RecordReport, lang: Language) 
     let names: Vec<String> =
         report.remarks.uncosigned.iter().map(|name| printable(name, TEXT)).collect();
     let names = names.join(lang.pick("、", ", "));
-    (!names.is_empty()).then(|| match lang {
-        Language::Chinese => {
-            format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。")
-        }
-        Language::English => {
-            format!("These appointed witnesses did not cosign the checkpoint: {names}. Ask why.")
-        }
+    (!names.is_empty()).then(|| {
+        lang.select([
+            format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。"),
+            format!("These appointed witnesses did not cosign the checkpoint: {names}. Ask why."),
+        ])
     })
 }
 
@@ -123,11 +111,11 @@ fn describe_assumed_rules(report: &RecordReport, lang: Language) -> Option<Strin
     let assumed = &report.remarks.rules.as_ref()?.assumed;
     let count = assumed.len();
     let keys = assumed.join(lang.pick("、", ", "));
-    (count > 0).then(|| match lang {
-        Language::Chinese => format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
-        Language::English => {
-            format!("{count} rule settings are assumptions with no legal source: {keys}.")
-        }
+    (count > 0).then(|| {
+        lang.select([
+            format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
+            format!("{count} rule settings are assumptions with no legal source: {keys}."),
+        ])
     })
 }
 
@@ -154,10 +142,10 @@ pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
     let each = electronic.chain((papers > 0).then_some(paper));
     let each = each.collect::<Vec<_>>().join(lang.pick("，", ", "));
 
-    let mut text = match lang {
-        Language::Chinese => format!("怎样核验是不是本人：{each}。"),
-        Language::English => format!("How voters were identified: {each}."),
-    };
+    let mut text = lang.select([
+        format!("怎样核验是不是本人：{each}。"),
+        format!("How voters were identified: {each}."),
+    ]);
     if levels.contains_key(&Identification::Digits) {
         text.push_str(lang.pick(
             "只核对身份证号后四位很弱：知道这四位的人都能冒充。",
@@ -200,17 +188,13 @@ pub(super) fn count_assumed_rules(record: &AuditedRecord, lang: Language) -> Opt
 pub(super) fn second(silent: Weight, lang: Language) -> String {
     let people = silent.people;
     let area = SquareMetres(silent.area);
-    let text = match lang {
-        Language::Chinese => format!(
-            "规则里写明，选票已送达而没有投票的，另行统计时计入多数。没有表决的业主 {people} 人、面积 \
-             {area} ㎡，档案里没有他们的送达记录，所以这里无法核对这项统计。它不改变表决结果。"
-        ),
-        Language::English => format!(
-            "The rules ask for a separate tally that counts non-voters with the majority. {people} \
+    let text = lang.select([
+        format!("规则里写明，选票已送达而没有投票的，另行统计时计入多数。没有表决的业主 {people} 人、面积 \
+             {area} ㎡，档案里没有他们的送达记录，所以这里无法核对这项统计。它不改变表决结果。"),
+        format!("The rules ask for a separate tally that counts non-voters with the majority. {people} \
              owners with {area} m² did not vote. They count only if their ballot was delivered, \
              which the record does not show, so that tally cannot be checked here. It does not \
-             change the result."
-        ),
-    };
+             change the result."),
+    ]);
     wrap_hanging("  ", &text)
 }
