@@ -173,7 +173,7 @@ fn draft_part(
                 .map(|item| describe_minimum_size(item, facts.rules, known.formation));
             describe_counting_by_number(facts.package) + &least.unwrap_or_default()
         }
-        Part::CountingRules => describe_counting(Language::Chinese, facts.package),
+        Part::CountingRules => describe_counting(facts.package),
         Part::EffectOfSilence => {
             silence_words(Language::Chinese, facts.rules.non_response.value).into()
         }

@@ -186,13 +186,10 @@ fn counting_rules_state_the_majority_for_each_item() {
     };
 
     assert_eq!(
-        words::describe_counting(Language::Chinese, &package),
+        words::describe_counting(&package),
         "按人数和专有部分面积分别计算。须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。\n\
          是否选聘绿园物业：须经参与表决面积过半数且人数过半数同意。\n\
          是否续筹维修资金：须经参与表决面积四分之三以上且人数四分之三以上同意。"
-    );
-    assert!(
-        words::describe_counting(Language::English, &package).contains("at least three quarters")
     );
     assert!(silence_words(Language::Chinese, NonResponse::FollowsMajority).contains("单独公布"));
     assert!(!silence_words(Language::Chinese, NonResponse::NotParticipating).contains("多数"));

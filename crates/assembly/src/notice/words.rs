@@ -9,63 +9,35 @@ use super::choice::describe_winning_majority;
 const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
 
 /// Describes the quorum and the majority that each item needs (民法典 278).
-pub(super) fn describe_counting(language: Language, package: &Agenda) -> String {
-    let mut text = match language {
-        Language::Chinese => format!("按人数和专有部分面积分别计算。{QUORUM}"),
-        Language::English => {
-            "People and exclusive floor area are counted apart. At least two thirds of both have to take part.".to_owned()
-        }
-    };
-
-    for item in &package.items {
+pub(super) fn describe_counting(package: &Agenda) -> String {
+    let sentences = package.items.iter().map(|item| {
         let title = item.title();
-        let majority = item.subject().majority();
-        text.push_str(&match (language, item, majority) {
-            (Language::Chinese, AgendaItem::Committee(item), _) => {
-                format!(
-                    "\n{title}：候选人得到参与表决面积过半数且人数过半数同意的，按名次当选，应选 {} 人。",
-                    item.seats
-                )
-            }
-            (Language::English, AgendaItem::Committee(item), _) => {
-                format!(
-                    "\n{title}: with more than half of both of those who took part, elected by rank; {} seats.",
-                    item.seats
-                )
-            }
-            (Language::Chinese, AgendaItem::Choice(_), _) => {
-                format!("\n{title}：{}。", describe_winning_majority(majority))
-            }
-            (Language::Chinese, _, Majority::Ordinary) => {
-                format!("\n{title}：须经参与表决面积过半数且人数过半数同意。")
-            }
-            (Language::Chinese, _, Majority::Special) => {
-                format!("\n{title}：须经参与表决面积四分之三以上且人数四分之三以上同意。")
-            }
-            (Language::English, _, Majority::Ordinary) => {
-                format!("\n{title}: more than half of both of those who took part.")
-            }
-            (Language::English, _, Majority::Special) => {
-                format!("\n{title}: at least three quarters of both of those who took part.")
-            }
-        });
+        let rule = describe_rule(item);
+        match item {
+            AgendaItem::Committee(item) => format!("\n{title}：{rule}，应选 {} 人。", item.seats),
+            AgendaItem::Choice(_) | AgendaItem::Matter(_) => format!("\n{title}：{rule}。"),
+        }
+    });
+    std::iter::once(format!("按人数和专有部分面积分别计算。{QUORUM}")).chain(sentences).collect()
+}
+
+fn describe_rule(item: &AgendaItem) -> &'static str {
+    match (item, item.subject().majority()) {
+        (AgendaItem::Committee(_), _) => {
+            "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选"
+        }
+        (AgendaItem::Choice(_), majority) => describe_winning_majority(majority),
+        (AgendaItem::Matter(_), Majority::Ordinary) => "须经参与表决面积过半数且人数过半数同意",
+        (AgendaItem::Matter(_), Majority::Special) => {
+            "须经参与表决面积四分之三以上且人数四分之三以上同意"
+        }
     }
-    text
 }
 
 /// Describes the counting rules by item number, grouping items that share a rule.
 pub(super) fn describe_counting_by_number(package: &Agenda) -> String {
-    let rule = |item: &AgendaItem| match item {
-        AgendaItem::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
-        AgendaItem::Choice(choice) => describe_winning_majority(choice.subject.majority()),
-        AgendaItem::Matter(_) => match item.subject().majority() {
-            Majority::Ordinary => "须经参与表决面积过半数且人数过半数同意",
-            Majority::Special => "须经参与表决面积四分之三以上且人数四分之三以上同意",
-        },
-    };
-
     let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
-    for (number, rule) in (1_u32..).zip(package.items.iter().map(rule)) {
+    for (number, rule) in (1_u32..).zip(package.items.iter().map(describe_rule)) {
         match groups.iter_mut().find(|(known, _)| *known == rule) {
             Some((_, numbers)) => numbers.push(number.to_string()),
             None => groups.push((rule, vec![number.to_string()])),

@@ -109,7 +109,7 @@ pub(super) fn flag_unusual_addresses(reading: &mut Reading, layouts: &[Layout]) 
         {
             let found = draft.address.to_string();
             draft.doubts.has_unusual_address = true;
-            draft.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &found, Vec::new());
+            draft.flag_for_review(RowCode::UnitMissing, Field::Room, &found);
         }
     }
 }

@@ -146,8 +146,7 @@ impl<'a> Cells<'a> {
         }
         let texts = self
             .layout
-            .of(field)
-            .filter_map(|column| self.line.cell(column))
+            .cells(self.line, field)
             .filter(|cell| is_usable(field, cell))
             .map(|cell| cell.text.trim());
         texts.collect::<Vec<_>>().join("/")

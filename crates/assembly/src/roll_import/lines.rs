@@ -66,12 +66,8 @@ pub(super) enum LineKind {
 }
 
 pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
-    let filled_cells = |field| {
-        layout
-            .of(field)
-            .filter_map(|column| line.cell(column))
-            .filter(|cell| !cell.merged && !cell.is_blank())
-    };
+    let filled_cells =
+        |field| layout.cells(line, field).filter(|cell| !cell.merged && !cell.is_blank());
     let has_facts = filled_cells(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
         || filled_cells(Field::IdNumber).any(is_id_number);
 
@@ -176,12 +172,7 @@ fn is_id_number(cell: &Cell) -> bool {
 }
 
 fn is_row(layout: &Layout, line: &Line) -> bool {
-    let has_value = |field| {
-        layout
-            .of(field)
-            .filter_map(|column| line.cell(column))
-            .any(|cell| !cell.merged && !cell.is_blank())
-    };
+    let has_value = |field| layout.cells(line, field).any(|cell| !cell.merged && !cell.is_blank());
     if ![Field::Room, Field::Address, Field::Name, Field::IdNumber, Field::Area]
         .into_iter()
         .any(has_value)
@@ -189,11 +180,7 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
         return false;
     }
 
-    if layout
-        .of(Field::IdNumber)
-        .filter_map(|column| line.cell(column))
-        .any(|cell| !cell.merged && is_id_number(cell))
-    {
+    if layout.cells(line, Field::IdNumber).any(|cell| !cell.merged && is_id_number(cell)) {
         return true;
     }
 
@@ -211,11 +198,8 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
         .filter(|text| !text.is_empty())
         .collect();
 
-    let mut places = layout
-        .of(Field::Room)
-        .chain(layout.of(Field::Address))
-        .filter_map(|column| line.cell(column));
-    let mut names = layout.of(Field::Name).filter_map(|column| line.cell(column));
+    let mut places = layout.cells(line, Field::Room).chain(layout.cells(line, Field::Address));
+    let mut names = layout.cells(line, Field::Name);
     // A totals row such as `合计 | 1200.5 | 12户` can also fill the room and name columns.
     let identified = places
         .any(|cell| !cell.merged && !cell.is_blank() && !is_sum(&tight(&cell.text).to_lowercase()))
@@ -250,7 +234,7 @@ fn is_heading(layout: &Layout, line: &Line) -> bool {
     // Skip the keyword lookup for rows with an area, which is most of them.
     let measured =
         |cell: &Cell| cell.text.trim_start().starts_with(|first: char| first.is_ascii_digit());
-    if layout.of(Field::Area).filter_map(|column| line.cell(column)).any(measured) {
+    if layout.cells(line, Field::Area).any(measured) {
         return false;
     }
 

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use yepiao_election::roll::IdentityKind;
 
+use super::cells::shown;
 use super::code::{OTHERS, RowCode, RowPosition};
 use super::draft::Draft;
 use super::field::Field;
@@ -45,7 +46,9 @@ pub(super) fn compare(drafts: &mut [Draft]) {
             .take(OTHERS)
             .collect();
         // This cannot be confirmed, because the roll allows only one name per ID number.
-        draft.flag_for_correction(RowCode::TwoOwnersUnclear, Field::IdNumber, &number, others);
+        draft.forbid_confirming(RowCode::TwoOwnersUnclear);
+        let found = shown(Some(Field::IdNumber), &number);
+        draft.add_problem(RowCode::TwoOwnersUnclear, Field::IdNumber, found, others);
         draft.doubts.disputed_number = Some(number);
     }
 }

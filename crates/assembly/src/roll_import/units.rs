@@ -74,12 +74,7 @@ fn skip_non_owners(reading: &mut Reading) {
         .collect();
     reading.skip(|draft| is_other(draft) && owned.contains(&draft.address), Note::non_owners);
     for draft in reading.drafts.iter_mut().filter(|draft| is_other(draft)) {
-        draft.flag_for_review(
-            RowCode::OwnerPlaceholder,
-            Some(Field::Name),
-            "家属或租户",
-            Vec::new(),
-        );
+        draft.flag_for_review(RowCode::OwnerPlaceholder, Field::Name, "家属或租户");
     }
 }
 
@@ -116,9 +111,8 @@ impl Draft {
         {
             self.flag_for_review(
                 RowCode::AreaImplausible,
-                Some(Field::Area),
+                Field::Area,
                 &SquareMetres(area).to_string(),
-                Vec::new(),
             );
         }
     }
@@ -136,7 +130,7 @@ fn flag_date_serials(drafts: &mut [Draft]) {
 
     for draft in days.into_iter().filter(|draft| !draft.room_typed) {
         let room = std::mem::take(&mut draft.address.room);
-        draft.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &room, Vec::new());
+        draft.flag_for_review(RowCode::UnitMissing, Field::Room, &room);
     }
 }
 
@@ -166,12 +160,7 @@ fn resolve_developer(drafts: &mut [Draft]) {
                 draft.owners = vec![owner];
                 draft.correct(Field::Name, "开发商", name, Repair::OwnerPlaceholder);
             }
-            None => draft.flag_for_review(
-                RowCode::OwnerPlaceholder,
-                Some(Field::Name),
-                "开发商",
-                Vec::new(),
-            ),
+            None => draft.flag_for_review(RowCode::OwnerPlaceholder, Field::Name, "开发商"),
         }
     }
 }
@@ -326,12 +315,7 @@ fn flag_incomplete_shares(drafts: &mut [Draft]) {
                 .filter_map(|owner| owner.share.clone())
                 .collect::<Vec<_>>()
                 .join("、");
-            draft.flag_for_review(
-                RowCode::TwoOwnersUnclear,
-                Some(Field::Share),
-                &found,
-                Vec::new(),
-            );
+            draft.flag_for_review(RowCode::TwoOwnersUnclear, Field::Share, &found);
         }
     }
 }
@@ -467,16 +451,7 @@ fn flag_duplicate_unit(drafts: &mut [Draft], rows: &[usize]) {
             let others = all.iter().copied().filter(|at| *at != draft.at).take(OTHERS).collect();
             let address = draft.address.to_string();
             // Bypass `flag_for_review`, because confirmations have already been checked.
-            if !draft.problems.iter().any(|wait| wait.code == RowCode::UnitTwice) {
-                let at = draft.at;
-                draft.problems.push(super::code::Waiting {
-                    at,
-                    code: RowCode::UnitTwice,
-                    column: Some(Field::Room),
-                    found: address,
-                    others,
-                });
-            }
+            draft.add_problem(RowCode::UnitTwice, Field::Room, address, others);
         }
     }
 }

@@ -169,32 +169,36 @@ impl Draft {
     }
 
     /// Flags the row for review, unless a person has already confirmed it.
-    pub(super) fn flag_for_review(
-        &mut self,
-        code: RowCode,
-        column: Option<Field>,
-        found: &str,
-        others: Vec<RowPosition>,
-    ) {
+    pub(super) fn flag_for_review(&mut self, code: RowCode, column: Field, found: &str) {
         if self.confirmed.contains(&code) {
             self.used.push(code);
-        } else if !self.problems.iter().any(|wait| wait.code == code) {
-            let found = shown(column, found);
-            self.problems.push(Waiting { at: self.at, code, column, found, others });
+        } else {
+            self.add_problem(code, column, shown(Some(column), found), Vec::new());
         }
     }
 
     /// Flags a problem that must be corrected and cannot simply be confirmed.
-    pub(super) fn flag_for_correction(
+    pub(super) fn flag_for_correction(&mut self, code: RowCode, column: Field, found: &str) {
+        self.forbid_confirming(code);
+        self.flag_for_review(code, column, found);
+    }
+
+    pub(super) fn forbid_confirming(&mut self, code: RowCode) {
+        self.confirmed.retain(|own| *own != code);
+        self.doubts.unconfirmable.push(code);
+    }
+
+    /// Records a problem, unless the row already has one with this code.
+    pub(super) fn add_problem(
         &mut self,
         code: RowCode,
         column: Field,
-        found: &str,
+        found: String,
         others: Vec<RowPosition>,
     ) {
-        self.confirmed.retain(|own| *own != code);
-        self.doubts.unconfirmable.push(code);
-        self.flag_for_review(code, Some(column), found, others);
+        if !self.problems.iter().any(|wait| wait.code == code) {
+            self.problems.push(Waiting { at: self.at, code, column: Some(column), found, others });
+        }
     }
 
     pub(super) fn is_outdated(&self) -> bool {
@@ -231,38 +235,18 @@ impl Draft {
                 // as parking.
                 let is_doubtful = self.has_parking_title && self.purpose.is_none() && centi > 6_000;
                 if is_doubtful || !plausible_areas(self.likely_use()).contains(&centi) {
-                    self.flag_for_review(
-                        RowCode::AreaImplausible,
-                        Some(Field::Area),
-                        &cell.text,
-                        Vec::new(),
-                    );
+                    self.flag_for_review(RowCode::AreaImplausible, Field::Area, &cell.text);
                 }
             }
             Area::NotPositive => {
-                self.flag_for_review(
-                    RowCode::AreaNotPositive,
-                    Some(Field::Area),
-                    &cell.text,
-                    Vec::new(),
-                );
+                self.flag_for_review(RowCode::AreaNotPositive, Field::Area, &cell.text);
             }
             // This cannot be confirmed, because it would overflow the total.
             Area::TooLarge => {
-                self.flag_for_correction(
-                    RowCode::AreaImplausible,
-                    Field::Area,
-                    &cell.text,
-                    Vec::new(),
-                );
+                self.flag_for_correction(RowCode::AreaImplausible, Field::Area, &cell.text);
             }
             Area::Missing => {
-                self.flag_for_review(
-                    RowCode::AreaMissing,
-                    Some(Field::Area),
-                    &cell.text,
-                    Vec::new(),
-                );
+                self.flag_for_review(RowCode::AreaMissing, Field::Area, &cell.text);
             }
         }
 
@@ -280,12 +264,7 @@ impl Draft {
                     cells.mark(),
                     Some(Mark::Outdated(word)) if text.contains(word)
                 ) => {}
-            Err(()) => self.flag_for_review(
-                RowCode::ColumnUnknown,
-                Some(Field::Developer),
-                &text,
-                Vec::new(),
-            ),
+            Err(()) => self.flag_for_review(RowCode::ColumnUnknown, Field::Developer, &text),
         }
     }
 }

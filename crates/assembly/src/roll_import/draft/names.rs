@@ -40,7 +40,7 @@ impl Draft {
 
         self.doubts.name_topic = Some(topic);
         self.doubts.other_names = other_names;
-        self.flag_for_review(code, Some(Field::Name), &cells.text(Field::Name), Vec::new());
+        self.flag_for_review(code, Field::Name, &cells.text(Field::Name));
     }
 
     /// An owner who is marked as deceased cannot vote, so nobody is marked if the file leaves it

@@ -35,18 +35,13 @@ impl Draft {
             && (owner::mentions_death(&remark) || cells.mark() == Some(Mark::Deceased))
         {
             let remarks = self.remarks.clone();
-            self.flag_for_review(RowCode::OwnerDeceased, Some(Field::Remark), &remarks, Vec::new());
+            self.flag_for_review(RowCode::OwnerDeceased, Field::Remark, &remarks);
         }
 
         let numbers = numbers(&cells.cell(Field::IdNumber));
         let mut names = match owner::owners(&cell.text) {
             Owners::Missing => {
-                self.flag_for_review(
-                    RowCode::OwnerMissing,
-                    Some(Field::Name),
-                    &cell.text,
-                    Vec::new(),
-                );
+                self.flag_for_review(RowCode::OwnerMissing, Field::Name, &cell.text);
                 return;
             }
             // 万家 means "the Wan family", but is a personal name if it comes with an ID number.
@@ -60,12 +55,7 @@ impl Draft {
             Owners::Placeholder { developer } => {
                 self.has_developer_alias = developer && self.developer.is_some();
                 if !self.has_developer_alias {
-                    self.flag_for_review(
-                        RowCode::OwnerPlaceholder,
-                        Some(Field::Name),
-                        &cell.text,
-                        Vec::new(),
-                    );
+                    self.flag_for_review(RowCode::OwnerPlaceholder, Field::Name, &cell.text);
                 }
                 if !self.confirmed.contains(&RowCode::OwnerPlaceholder) {
                     return;
@@ -73,19 +63,9 @@ impl Draft {
                 vec![width::plain(&cell.text)]
             }
             Owners::Deceased(names) => {
-                self.flag_for_review(
-                    RowCode::OwnerDeceased,
-                    Some(Field::Name),
-                    &cell.text,
-                    Vec::new(),
-                );
+                self.flag_for_review(RowCode::OwnerDeceased, Field::Name, &cell.text);
                 if names.is_empty() && self.confirmed.contains(&RowCode::OwnerDeceased) {
-                    self.flag_for_review(
-                        RowCode::OwnerMissing,
-                        Some(Field::Name),
-                        &cell.text,
-                        Vec::new(),
-                    );
+                    self.flag_for_review(RowCode::OwnerMissing, Field::Name, &cell.text);
                     return;
                 }
                 names
@@ -98,12 +78,7 @@ impl Draft {
             }
             Owners::Unclear { one, several } => {
                 self.doubts.other_names = several;
-                self.flag_for_review(
-                    RowCode::TwoOwnersUnclear,
-                    Some(Field::Name),
-                    &cell.text,
-                    Vec::new(),
-                );
+                self.flag_for_review(RowCode::TwoOwnersUnclear, Field::Name, &cell.text);
                 vec![one]
             }
         };
@@ -121,7 +96,7 @@ impl Draft {
         if let Some(Mark::Outdated(word)) =
             cells.mark().filter(|_| is_original_owner && self.relation != Some(Relation::Other))
         {
-            self.flag_for_review(RowCode::OwnerPlaceholder, Some(Field::Remark), word, Vec::new());
+            self.flag_for_review(RowCode::OwnerPlaceholder, Field::Remark, word);
         }
 
         if let [name] = names.as_slice()
@@ -181,37 +156,26 @@ impl Draft {
         }
         if parsed.is_empty() || parsed.contains(&Number::Missing) {
             let found = if numbers.iter().any(is_hidden) { HIDDEN_NUMBER } else { &cell.text };
-            self.flag_for_review(RowCode::IdMissing, Some(Field::IdNumber), found, Vec::new());
+            self.flag_for_review(RowCode::IdMissing, Field::IdNumber, found);
         }
         if parsed.is_empty() {
             if self.owners.len() > 1 && !self.confirmed.contains(&RowCode::IdMissing) {
                 self.flag_for_review(
                     RowCode::TwoOwnersUnclear,
-                    Some(Field::Name),
+                    Field::Name,
                     &cells.text(Field::Name),
-                    Vec::new(),
                 );
             }
             return;
         }
 
         if parsed.contains(&Number::LostDigits) {
-            self.flag_for_review(
-                RowCode::IdLostDigits,
-                Some(Field::IdNumber),
-                &cell.text,
-                Vec::new(),
-            );
+            self.flag_for_review(RowCode::IdLostDigits, Field::IdNumber, &cell.text);
             return;
         }
         if let Some(number) = lone_number.filter(|_| is_shared) {
             self.doubts.lone_number = Some(number.clone());
-            self.flag_for_correction(
-                RowCode::TwoOwnersUnclear,
-                Field::IdNumber,
-                &cell.text,
-                Vec::new(),
-            );
+            self.flag_for_correction(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text);
             return;
         }
 
@@ -221,12 +185,7 @@ impl Draft {
         }
         if parsed.len() != self.owners.len() {
             // This cannot be confirmed, because the numbers cannot be matched to the owners.
-            self.flag_for_correction(
-                RowCode::TwoOwnersUnclear,
-                Field::IdNumber,
-                &cell.text,
-                Vec::new(),
-            );
+            self.flag_for_correction(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text);
             return;
         }
 
@@ -264,20 +223,10 @@ impl Draft {
         }
 
         if has_invalid_id {
-            self.flag_for_review(
-                RowCode::IdCheckDigit,
-                Some(Field::IdNumber),
-                &cell.text,
-                Vec::new(),
-            );
+            self.flag_for_review(RowCode::IdCheckDigit, Field::IdNumber, &cell.text);
         }
         if has_minor && self.guardian.is_none() {
-            self.flag_for_review(
-                RowCode::MinorWithoutGuardian,
-                Some(Field::Guardian),
-                "",
-                Vec::new(),
-            );
+            self.flag_for_review(RowCode::MinorWithoutGuardian, Field::Guardian, "");
         }
         if numbers.len() == 1 && accepted.first().is_some_and(|number| *number != cell.text) {
             let to = accepted.concat();
@@ -298,7 +247,6 @@ impl Draft {
                 RowCode::TwoOwnersUnclear,
                 Field::Name,
                 &cells.text(Field::Name),
-                Vec::new(),
             );
 
             let mut seen = BTreeSet::new();
@@ -319,12 +267,7 @@ impl Draft {
         if date.is_some_and(|(part, whole)| part >= whole)
             || (date.is_none() && cell.kind == Kind::Date)
         {
-            self.flag_for_review(
-                RowCode::TwoOwnersUnclear,
-                Some(Field::Share),
-                &cell.text,
-                Vec::new(),
-            );
+            self.flag_for_review(RowCode::TwoOwnersUnclear, Field::Share, &cell.text);
             return;
         }
 

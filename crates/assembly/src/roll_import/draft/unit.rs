@@ -48,7 +48,7 @@ impl Draft {
         // identified.
         for (field, cell) in [(Field::Building, &building), (Field::Stair, &stair)] {
             if cell.kind == Kind::Date || date::month_and_day(&cell.text).is_some() {
-                self.flag_for_review(RowCode::UnitMissing, Some(field), &cell.text, Vec::new());
+                self.flag_for_review(RowCode::UnitMissing, field, &cell.text);
             }
         }
         let lost = !self.problems.is_empty();
@@ -97,7 +97,7 @@ impl Draft {
             Ok(Some(purpose)) => self.purpose = Some(purpose),
             Ok(None) => {}
             Err(()) => {
-                self.flag_for_review(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new());
+                self.flag_for_review(RowCode::ColumnUnknown, Field::Use, &text);
             }
         }
 
@@ -118,7 +118,7 @@ impl Draft {
                 && !room.text.replace('无', "").contains(char::is_alphanumeric);
         }
         if self.address.room.is_empty() {
-            self.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &room.text, Vec::new());
+            self.flag_for_review(RowCode::UnitMissing, Field::Room, &room.text);
         }
 
         // Rows that share a merged room cell belong to the same unit.

@@ -25,7 +25,7 @@ pub(super) use self::standing::{Mark, mentions_transfer, resolve_expiry_marks};
 use super::field::Field;
 use super::notes::Note;
 use super::section::Section;
-use super::sheet::{Book, Line, MAX_COLUMNS, Markup, Sheet};
+use super::sheet::{Book, Cell, Line, MAX_COLUMNS, Markup, Sheet};
 
 /// A person's assignment of columns to fields, by heading (`产权面积`) or by letter (`E`). Stored
 /// for a community's next file.
@@ -213,6 +213,15 @@ impl Layout {
 
     pub(super) fn has(&self, field: Field) -> bool {
         self.of(field).next().is_some()
+    }
+
+    /// A line's cells in the columns of a field.
+    pub(super) fn cells<'a>(
+        &'a self,
+        line: &'a Line,
+        field: Field,
+    ) -> impl Iterator<Item = &'a Cell> {
+        self.of(field).filter_map(|column| line.cell(column))
     }
 
     /// The roles of co-owners who have separate columns.

@@ -33,12 +33,7 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
     let mentions =
         |text: &str| ["车", "泊位", "arking", "arage"].iter().any(|word| text.contains(word));
     let is_parking = |line: &Line| {
-        let text = |field| {
-            layout
-                .of(field)
-                .find_map(|index| line.cell(index))
-                .map_or("", |cell| cell.text.as_str())
-        };
+        let text = |field| layout.cells(line, field).next().map_or("", |cell| cell.text.as_str());
         let named = word::purpose(text(Field::Use)).ok().flatten();
         named.unwrap_or_else(|| word::purpose_of_place(text(Field::Building), text(Field::Room)))
             == UnitUse::Parking
