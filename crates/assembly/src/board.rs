@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Text;
 use yepiao_election::package::Annex;
+use yepiao_enums::text_enum;
 
 use crate::english::english_date;
 use crate::fund::Yuan;
@@ -17,45 +18,45 @@ use crate::notice::{Kind, Notice, Part, PartText, Window};
 /// without losing precision.
 pub const MAX_FIGURE: u64 = 1_000_000_000_000;
 
-/// What an entry is about.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum EntryKind {
-    /// A general notice (通知).
-    Notice,
-    /// The management rules (管理规约) or rules of procedure (议事规则).
-    Rules,
-    /// A decision of the owners.
-    Decision,
-    /// The property management contract (物业服务合同). Its end date determines when owners must vote on
-    /// the next one.
-    ServiceContract,
-    /// Any other contract.
-    Contract,
-    /// Maintenance fund spending (维修资金), including emergency repairs.
-    Fund,
-    /// The committee's members, agendas and resolutions.
-    Committee,
-    /// The committee's operating expenses.
-    Expenses,
-    /// Accounts of income from common property (公共收益).
-    Accounts,
+text_enum! {
+    /// What an entry is about.
+    pub enum EntryKind {
+        /// A general notice (通知).
+        Notice,
+        /// The management rules (管理规约) or rules of procedure (议事规则).
+        Rules,
+        /// A decision of the owners.
+        Decision,
+        /// The property management contract (物业服务合同). Its end date determines when owners must
+        /// vote on the next one.
+        ServiceContract,
+        /// Any other contract.
+        Contract,
+        /// Maintenance fund spending (维修资金), including emergency repairs.
+        Fund,
+        /// The committee's members, agendas and resolutions.
+        Committee,
+        /// The committee's operating expenses.
+        Expenses,
+        /// Accounts of income from common property (公共收益).
+        Accounts,
+    }
 }
 
-/// Who wrote an entry.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Origin {
-    /// Written by a staff member.
-    Typed,
-    /// Generated from an agenda or minutes entered by staff.
-    Meeting,
-    /// Generated from the committee's term. Contains members' names.
-    Term,
-    /// Generated from a consultation's totals. Contains no names.
-    Result,
-    /// Generated from a change to the community's settings. Contains no names.
-    Setting,
+text_enum! {
+    /// Who wrote an entry.
+    pub enum Origin {
+        /// Written by a staff member.
+        Typed,
+        /// Generated from an agenda or minutes entered by staff.
+        Meeting,
+        /// Generated from the committee's term. Contains members' names.
+        Term,
+        /// Generated from a consultation's totals. Contains no names.
+        Result,
+        /// Generated from a change to the community's settings. Contains no names.
+        Setting,
+    }
 }
 
 impl Origin {

@@ -9,44 +9,9 @@ use crate::{
     petition, place, relay, roll_import, term, unsupported_place,
 };
 
-impl TextEnum for duties::Duty {
-    const ALL: &'static [Self] = <Self as strum::VariantArray>::VARIANTS;
-
-    fn as_str(self) -> &'static str {
-        self.into()
-    }
-}
-
 impl_text_enum!(course::Phase);
 impl_text_enum!(notice::Kind);
 impl_text_enum!(notice::posting::Seen);
-impl_text_enum!(board::EntryKind {
-    Notice = "notice",
-    Rules = "rules",
-    Decision = "decision",
-    ServiceContract = "service_contract",
-    Contract = "contract",
-    Fund = "fund",
-    Committee = "committee",
-    Expenses = "expenses",
-    Accounts = "accounts"
-});
-impl_text_enum!(board::Origin {
-    Typed = "typed",
-    Meeting = "meeting",
-    Term = "term",
-    Result = "result",
-    Setting = "setting"
-});
-impl_text_enum!(relay::Enterer {
-    Chair = "chair",
-    Member = "member",
-    Supervisor = "supervisor",
-    Operator = "operator",
-    Staff = "staff",
-    Director = "director",
-    CommitteeMember = "committee_member"
-});
 impl_text_enum!(convener::Convener {
     PreparatoryGroup = "preparatory_group",
     OwnersCommittee = "owners_committee",
@@ -62,25 +27,6 @@ impl_text_enum!(message::delivery::Failure {
     Expired = "expired"
 });
 impl_text_enum!(ballot_kind::BallotKind { Secret = "secret", Signed = "signed" });
-impl_text_enum!(petition::PetitionKind {
-    Meeting = "meeting",
-    Recall = "recall",
-    FirstMeeting = "first_meeting"
-});
-impl_text_enum!(place::PhoneLaw {
-    Allowed = "allowed",
-    PlatformReported = "platform_reported",
-    Platform = "platform"
-});
-impl_text_enum!(place::BallotLaw { Secret = "secret", Signed = "signed" });
-impl_text_enum!(unsupported_place::UnsupportedPlace {
-    Guangzhou = "guangzhou",
-    Hangzhou = "hangzhou",
-    Nanjing = "nanjing",
-    Shenzhen = "shenzhen",
-    Sichuan = "sichuan",
-    Wuhan = "wuhan"
-});
 
 text_column!(
     board::EntryKind,

@@ -3,19 +3,20 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use yepiao_election::rules::{Basis, Ruled};
+use yepiao_enums::text_enum;
 
 use crate::duties::{Duty, Law, Offset, Threshold};
 
-/// What a petition asks for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum PetitionKind {
-    /// An extraordinary assembly 临时会议.
-    Meeting,
-    /// A vote on the recall 罢免 of members of the committee.
-    Recall,
-    /// The first assembly 首次业主大会.
-    FirstMeeting,
+text_enum! {
+    /// What a petition asks for.
+    pub enum PetitionKind {
+        /// An extraordinary assembly 临时会议.
+        Meeting,
+        /// A vote on the recall 罢免 of members of the committee.
+        Recall,
+        /// The first assembly 首次业主大会.
+        FirstMeeting,
+    }
 }
 
 impl PetitionKind {

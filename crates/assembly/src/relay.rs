@@ -1,24 +1,24 @@
 //! Marks text entered in another body's name with 代录 ("entered on behalf of").
 
-use serde::{Deserialize, Serialize};
+use yepiao_enums::text_enum;
 
 use crate::convener::Convener;
 use crate::notice::{Notice, Part};
 
-/// The role in which somebody entered or took down a public text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Enterer {
-    Chair,
-    Member,
-    Supervisor,
-    Operator,
-    /// One of the community's staff, whose role was not recorded.
-    Staff,
-    /// The chair or a member, who is the committee's 主任.
-    Director,
-    /// The chair or a member, who has another seat on the committee.
-    CommitteeMember,
+text_enum! {
+    /// The role in which somebody entered or took down a public text.
+    pub enum Enterer {
+        Chair,
+        Member,
+        Supervisor,
+        Operator,
+        /// One of the community's staff, whose role was not recorded.
+        Staff,
+        /// The chair or a member, who is the committee's 主任.
+        Director,
+        /// The chair or a member, who has another seat on the committee.
+        CommitteeMember,
+    }
 }
 
 /// A body in whose name a text is published.

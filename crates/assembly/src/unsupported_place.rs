@@ -1,19 +1,19 @@
 //! Places whose local rules Yepiao does not implement. Their communities use the national rules,
 //! with a warning.
 
-use serde::{Deserialize, Serialize};
 use yepiao_election::language::Text;
+use yepiao_enums::text_enum;
 
-/// A place whose rules are known to differ from the national ones, but have no rule set.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum UnsupportedPlace {
-    Guangzhou,
-    Hangzhou,
-    Nanjing,
-    Shenzhen,
-    Sichuan,
-    Wuhan,
+text_enum! {
+    /// A place whose rules are known to differ from the national ones, but have no rule set.
+    pub enum UnsupportedPlace {
+        Guangzhou,
+        Hangzhou,
+        Nanjing,
+        Shenzhen,
+        Sichuan,
+        Wuhan,
+    }
 }
 
 impl UnsupportedPlace {

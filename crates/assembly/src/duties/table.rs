@@ -3,80 +3,69 @@
 use jiff::Span;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
+use yepiao_enums::text_enum;
 
-/// An obligation with a deadline.
-#[derive(
-    Debug,
-    Clone,
-    Copy,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    Serialize,
-    Deserialize,
-    strum::IntoStaticStr,
-    strum::VariantArray,
-)]
-#[serde(rename_all = "snake_case")]
-#[strum(serialize_all = "snake_case")]
-pub enum Duty {
-    /// Publish a poll's result, within the period set by its rules.
-    PostResult,
-    /// File a poll's result with the subdistrict office, within the period set by its rules.
-    FileResult,
-    /// Report an assembly decision to the subdistrict office.
-    ReportDecision,
-    /// Hold a new committee's first meeting and elect its officers.
-    FirstMeeting,
-    /// Transfer seals, documents and funds from the outgoing body.
-    HandOver,
-    /// Return the documents and property held by a departing member.
-    ReturnPapers,
-    /// Let an alternate step in, or call a by-election.
-    FillSeat,
-    /// File a membership change with the subdistrict office.
-    FileChange,
-    /// Elect a new committee, because too few members remain.
-    ElectAnew,
-    /// Begin the election of the next committee 换届.
-    BeginRenewal,
-    /// Post the agenda of a meeting of the committee.
-    PostAgenda,
-    /// Send the meeting agenda to the residents' committee.
-    TellResidents,
-    /// Post what the meeting has resolved.
-    PostResolutions,
-    /// Hold the next regular meeting.
-    RegularMeeting,
-    /// Hold the meeting that members have demanded.
-    DemandedMeeting,
-    /// Let the owners decide on the property company before its contract ends.
-    VoteOnContract,
-    /// The subdistrict office must form a preparatory group.
-    FormGroup,
-    /// Call the assembly that a petition asks for.
-    AnswerPetition,
-    /// Post the accounts for common income (公共收益).
-    PostAccounts,
-    /// Answer an issue that an owner has raised.
-    AnswerIssue,
-    /// Record the officers elected at a new committee's first meeting.
-    EnterOffices,
-    /// Sign the contract with the company that the owners chose or kept, and post it.
-    SignContract,
-    /// Revoke the outgoing company's access and invite the new one.
-    ChangeCompanyAccount,
-    /// Tell the company in writing that the owners have dismissed it (民法典 946).
-    NotifyCompany,
-    /// Let the owners choose a company, after they dismissed one or settled how to choose.
-    ChooseCompany,
-    /// Post the rules that the owners have adopted.
-    PostRules,
-    /// Post the final cost of work paid for by the maintenance fund.
-    PostSettlement,
-    /// Carry out an unclassified decision about the property company.
-    FollowDecision,
+text_enum! {
+    /// An obligation with a deadline.
+    #[derive(PartialOrd, Ord)]
+    pub enum Duty {
+        /// Publish a poll's result, within the period set by its rules.
+        PostResult,
+        /// File a poll's result with the subdistrict office, within the period set by its rules.
+        FileResult,
+        /// Report an assembly decision to the subdistrict office.
+        ReportDecision,
+        /// Hold a new committee's first meeting and elect its officers.
+        FirstMeeting,
+        /// Transfer seals, documents and funds from the outgoing body.
+        HandOver,
+        /// Return the documents and property held by a departing member.
+        ReturnPapers,
+        /// Let an alternate step in, or call a by-election.
+        FillSeat,
+        /// File a membership change with the subdistrict office.
+        FileChange,
+        /// Elect a new committee, because too few members remain.
+        ElectAnew,
+        /// Begin the election of the next committee 换届.
+        BeginRenewal,
+        /// Post the agenda of a meeting of the committee.
+        PostAgenda,
+        /// Send the meeting agenda to the residents' committee.
+        TellResidents,
+        /// Post what the meeting has resolved.
+        PostResolutions,
+        /// Hold the next regular meeting.
+        RegularMeeting,
+        /// Hold the meeting that members have demanded.
+        DemandedMeeting,
+        /// Let the owners decide on the property company before its contract ends.
+        VoteOnContract,
+        /// The subdistrict office must form a preparatory group.
+        FormGroup,
+        /// Call the assembly that a petition asks for.
+        AnswerPetition,
+        /// Post the accounts for common income (公共收益).
+        PostAccounts,
+        /// Answer an issue that an owner has raised.
+        AnswerIssue,
+        /// Record the officers elected at a new committee's first meeting.
+        EnterOffices,
+        /// Sign the contract with the company that the owners chose or kept, and post it.
+        SignContract,
+        /// Revoke the outgoing company's access and invite the new one.
+        ChangeCompanyAccount,
+        /// Tell the company in writing that the owners have dismissed it (民法典 946).
+        NotifyCompany,
+        /// Let the owners choose a company, after they dismissed one or settled how to choose.
+        ChooseCompany,
+        /// Post the rules that the owners have adopted.
+        PostRules,
+        /// Post the final cost of work paid for by the maintenance fund.
+        PostSettlement,
+        /// Carry out an unclassified decision about the property company.
+        FollowDecision,
+    }
 }
 
 impl Duty {

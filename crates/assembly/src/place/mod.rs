@@ -12,9 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 pub use advice::{Advice, Article, Check, LawText};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use yepiao_election::language::Text;
 use yepiao_election::rules::{RuleSet, Ruled, find_place, list_place_files, list_places};
+use yepiao_enums::text_enum;
 
 use crate::unsupported_place::UnsupportedPlace;
 
@@ -58,26 +59,26 @@ pub struct Place {
     pub alternates_percent: Option<Ruled<u8>>,
 }
 
-/// What the law says about voting by phone. Only a rule set's `channel` refuses such votes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum PhoneLaw {
-    /// No text that was read prescribes a platform.
-    Allowed,
-    /// A secondary source says that the official platform is compulsory.
-    PlatformReported,
-    /// The official platform is compulsory, or has priority.
-    Platform,
+text_enum! {
+    /// What the law says about voting by phone. Only a rule set's `channel` refuses such votes.
+    pub enum PhoneLaw {
+        /// No text that was read prescribes a platform.
+        Allowed,
+        /// A secondary source says that the official platform is compulsory.
+        PlatformReported,
+        /// The official platform is compulsory, or has priority.
+        Platform,
+    }
 }
 
-/// What the law says about secret ballots.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum BallotLaw {
-    /// No text that was read asks for the voter's name.
-    Secret,
-    /// The law asks for named (记名) or real-name (实名) votes.
-    Signed,
+text_enum! {
+    /// What the law says about secret ballots.
+    pub enum BallotLaw {
+        /// No text that was read asks for the voter's name.
+        Secret,
+        /// The law asks for named (记名) or real-name (实名) votes.
+        Signed,
+    }
 }
 
 /// How many owners must count the paper ballots.
