@@ -76,22 +76,23 @@ fn describe_parking(report: &RecordReport, lang: Language) -> Option<String> {
     let with = figures(totals.with_parking);
     let without = figures(totals.without_parking);
 
-    Some(match totals.parking_counts {
-        true => lang.select([
+    Some(lang.select(if totals.parking_counts {
+        [
             format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。"),
             format!(
                 "The rules include parking in the area, giving {with}. Without parking, there \
                  would be {without}."
             ),
-        ]),
-        false => lang.select([
+        ]
+    } else {
+        [
             format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。"),
             format!(
                 "The rules exclude parking from the area, giving {without}. With parking, there \
                  would be {with}."
             ),
-        ]),
-    })
+        ]
+    }))
 }
 
 pub(super) fn describe_missing_cosigners(report: &RecordReport, lang: Language) -> Option<String> {
