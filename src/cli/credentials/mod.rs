@@ -7,7 +7,7 @@ use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
 use yepiao_platform::private::portable_temp_folder_in;
 
 use super::confirm::{Confirmation, confirm_value};
-use super::files::{as_argument, as_utf8, cannot_write, fault};
+use super::files::{as_argument, as_utf8, cannot_write};
 use super::terminal::wrap_prose;
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};

@@ -16,7 +16,7 @@ use yepiao_store::{self as store, BackupError, Connection, TimeDelta, Timestamp}
 
 use super::{Explain as _, options, rotate};
 use crate::cli::args::{flag, option, path_argument};
-use crate::cli::files::{cannot_read, cannot_write, fault, folder_of};
+use crate::cli::files::{cannot_read, cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::unix_seconds;
 

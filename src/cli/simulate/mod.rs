@@ -29,7 +29,7 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::trustees::Item;
 
-use super::files::{NewFile, cannot_write, create_folder, fault};
+use super::files::{NewFile, cannot_write, create_folder};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{CommandError, Exit, files};

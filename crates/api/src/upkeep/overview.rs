@@ -15,7 +15,6 @@ use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
-use yepiao_store::TextEnum as _;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};
 

@@ -14,7 +14,6 @@ use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
 use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339};
-use yepiao_store::TextEnum as _;
 
 /// A community's pending tasks and ongoing activities.
 #[derive(Serialize, ToSchema)]

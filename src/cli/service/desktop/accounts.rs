@@ -6,10 +6,11 @@ use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::authenticator;
 use yepiao_store::accounts::community::Community;
 
+use super::Desktop;
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
-use super::{Desktop, Explain as _};
 use crate::cli::prelude::*;
+use crate::cli::service::Explain as _;
 
 /// After a restore, the browser may still suggest an account of the replaced data.
 pub(super) fn show_first_login(desktop: &Desktop, data: &DataFolder) -> Result<(), CommandError> {

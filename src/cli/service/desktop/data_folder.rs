@@ -13,8 +13,8 @@ use yepiao_store::Connection;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community, Filter};
 
-use super::Explain as _;
 use crate::cli::prelude::*;
+use crate::cli::service::Explain as _;
 
 #[derive(Clone)]
 pub(super) struct DataFolder(pub(super) PathBuf);

@@ -11,9 +11,9 @@ use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::{log, poll};
 use yepiao_store::{Connection, StoreError};
 
-use super::Explain as _;
 use super::data_folder::DataFolder;
 use crate::cli::prelude::*;
+use crate::cli::service::Explain as _;
 
 /// What has happened in a database. Rehearsals are left out, because they get deleted.
 pub(super) struct History {

@@ -15,9 +15,9 @@ use yepiao_platform::private;
 use yepiao_store::{self as store, Connection};
 use zeroize::Zeroizing;
 
-use super::Explain as _;
 use super::data_folder::DataFolder;
 use crate::cli::files::fault;
+use crate::cli::service::Explain as _;
 use crate::cli::service::secrets;
 use crate::cli::terminal::json_line;
 use crate::cli::{CommandError, random};

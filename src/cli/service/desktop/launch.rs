@@ -14,7 +14,8 @@ use yepiao_store::{self as store, MigrationError};
 
 use super::data_folder::DataFolder;
 use super::secrets::SecretsText;
-use super::{Desktop, Explain as _, backup, replaced, secrets};
+use super::{Desktop, backup, replaced, secrets};
+use crate::cli::service::Explain as _;
 use crate::cli::terminal::printable;
 use crate::cli::{CommandError, files, version};
 use crate::pages::PAGES;

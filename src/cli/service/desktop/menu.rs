@@ -5,9 +5,8 @@ use yepiao_server::Service;
 
 use super::home::Instance;
 use super::launch::Started;
-use super::{
-    Desktop, Explain as _, accounts, backup, launch, recovery, replaced, restore, secrets, tour,
-};
+use super::{Desktop, accounts, backup, launch, recovery, replaced, restore, secrets, tour};
+use crate::cli::service::Explain as _;
 use crate::cli::terminal::{COLUMNS, shown};
 use crate::cli::{CommandError, version};
 

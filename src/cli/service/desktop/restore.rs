@@ -17,8 +17,9 @@ use super::dialogue::OnEnter;
 use super::history::History;
 use super::home::Draft;
 use super::recovery::{self, LockedSecrets};
-use super::{Desktop, Explain as _, backup, drives, launch, secrets};
+use super::{Desktop, backup, drives, launch, secrets};
 use crate::cli::prelude::*;
+use crate::cli::service::Explain as _;
 use crate::cli::service::backup::read_system_clock;
 use crate::cli::service::restore::{Request, restore};
 

@@ -10,9 +10,10 @@ use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::keys::{self, KeyVerdict};
 use zeroize::Zeroizing;
 
+use super::Desktop;
 use super::data_folder::DataFolder;
 use super::recovery::{self, LockedSecrets};
-use super::{Desktop, Explain as _};
+use crate::cli::service::Explain as _;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::secrets::write_private;
 use crate::cli::{CommandError, files};

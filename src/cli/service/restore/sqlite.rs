@@ -11,9 +11,8 @@ use yepiao_store::{self as store, Connection, StoreError, Timestamp};
 
 use super::source::Source;
 use super::{Engine, words};
-use crate::cli::files::folder_of;
+use crate::cli::files::{cannot_write, folder_of};
 use crate::cli::prelude::*;
-use crate::cli::service::backup::cannot_write;
 
 /// These files hold the newest changes of a database that was not closed cleanly.
 const JOURNAL_SUFFIXES: [&str; 2] = ["-wal", "-journal"];

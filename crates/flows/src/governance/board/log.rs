@@ -7,7 +7,6 @@
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_election::evidence::board::{BoardHead, BoardLeaf};
 use yepiao_election::log::note::{KeyKind, Note, NoteSigner};
-use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::{board, board_mark};
 

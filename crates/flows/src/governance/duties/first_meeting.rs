@@ -1,7 +1,6 @@
 //! Makes a new committee's first meeting follow a dispute about its election.
 
 use yepiao_assembly::duties::Duty;
-use yepiao_store::TextEnum as _;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
 
 use crate::base::prelude::*;

@@ -7,7 +7,6 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_assembly::term::TermDuty;
 use yepiao_election::rules::Ruled;
-use yepiao_store::TextEnum as _;
 use yepiao_store::governance::meeting::MeetingState;
 
 use crate::accounts::committee::{PollPurpose, StoredTerm};

@@ -1,6 +1,5 @@
 //! Finds the poll that responds to a submitted petition, and checks whether it meets the deadline.
 
-use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
 use yepiao_store::governance::petition;

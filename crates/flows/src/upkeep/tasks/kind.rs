@@ -1,7 +1,6 @@
 //! The kinds of tasks.
 
 use yepiao_assembly::duties::Duty;
-use yepiao_store::TextEnum as _;
 
 use crate::upkeep::tasks::BacklogKind;
 
