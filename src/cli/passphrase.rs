@@ -6,7 +6,7 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 use super::vault;
-use crate::cli::files::{optional_path, path_option};
+use crate::cli::args::{optional_path, path_option};
 use crate::cli::prelude::*;
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.
@@ -29,14 +29,10 @@ const COMMON: [&str; 12] = [
 ];
 
 pub(super) fn argument(lang: Language) -> Arg {
-    path_option(
-        "passphrase-file",
-        "FILE",
-        lang.pick(
-            "口令所在的文件（权限 600）；不写则在终端输入",
-            "read the passphrase from a file (mode 600)",
-        ),
-    )
+    path_option("passphrase-file", "FILE").help(lang.pick(
+        "口令所在的文件（权限 600）；不写则在终端输入",
+        "read the passphrase from a file (mode 600)",
+    ))
 }
 
 fn file(matches: &ArgMatches) -> Option<&Path> {
@@ -78,13 +74,10 @@ pub(super) fn choose(
             let second =
                 prompt_hidden(lang.pick("请再输入一遍: ", "Repeat the passphrase: "), lang)?;
             if *first != *second {
-                return Err(CommandError(
-                    lang.pick(
-                        "两次输入的口令不一样；请重来",
-                        "the passphrases do not match; try again",
-                    )
-                    .into(),
-                ));
+                return Err(CommandError::new(lang.pick(
+                    "两次输入的口令不一样；请重来",
+                    "the passphrases do not match; try again",
+                )));
             }
             first
         }
@@ -96,7 +89,7 @@ pub(super) fn choose(
             "the passphrase is too short: use at least 8 characters, ideally four or five \
              unrelated words",
         );
-        return Err(CommandError(text.into()));
+        return Err(CommandError::new(text));
     }
     if is_trivial(&passphrase) {
         let text = lang.pick(
@@ -104,7 +97,7 @@ pub(super) fn choose(
             "the passphrase is too easy to guess: avoid birthdays, phone numbers and keyboard \
              patterns. Try four or five unrelated words",
         );
-        return Err(CommandError(text.into()));
+        return Err(CommandError::new(text));
     }
     Ok(passphrase)
 }

@@ -17,9 +17,8 @@
 #[cfg(feature = "service")]
 mod online;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::value_parser;
 #[cfg(feature = "service")]
 pub(super) use online::proof;
 use serde_json::{Value, json};
@@ -33,14 +32,16 @@ use yepiao_election::parameters::Election;
 use yepiao_election::record::files::MANIFEST;
 
 use super::files::{as_link, as_utf8};
-use super::terminal::{json_line, wrap_hanging};
+use super::terminal::json_line;
 use super::text::Chinese;
 use super::vault::read_small;
 use super::verify::{
-    BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
-    parse_saved_note, read_note,
+    OTHER_POLL, ReceiptAudit, audit_receipt, check, describe_matching_checkpoint, names_other_poll,
+    parse_saved_note, read_note, write_conclusion,
 };
-use crate::cli::files::optional_path;
+use crate::cli::args::{
+    flag, option, optional_path, optional_text, path_argument, path_option, required_path,
+};
 use crate::cli::prelude::*;
 
 /// The size limit for an opening, election or proof file.
@@ -51,8 +52,6 @@ const OPENING: &str = "opening.json";
 const ELECTION: &str = "election.json";
 
 pub(super) fn command(lang: Language) -> Command {
-    let file =
-        |name: &'static str| Arg::new(name).value_name("FILE").value_parser(value_parser!(PathBuf));
     Command::new("receipt")
         .about(lang.pick("核对回执", "check a receipt"))
         .long_about(lang.pick(
@@ -62,31 +61,28 @@ pub(super) fn command(lang: Language) -> Command {
              log. A receipt shows that a ballot was accepted, but never how you voted.\n\
              Exit codes: 0 valid, 1 invalid, 2 could not be checked.",
         ))
-        .arg(file("file").required(true).help(lang.pick(
+        .arg(path_argument("file", "FILE").required(true).help(lang.pick(
             "回执文件，或回执图片上二维码里的网址（加引号）",
             "the receipt file, or the link in the receipt picture's QR code (in quotes)",
         )))
-        .arg(Arg::new("poll").long("poll").value_name("WHERE").help(lang.pick(
+        .arg(option("poll", "WHERE").help(lang.pick(
             "哪次表决：公开页的网址；或 record.zip；或一个文件夹，里面有 opening.json 和 election.json（不联网）。回执是网址时可以不填",
             "the poll's public URL, its record.zip, or a folder with opening.json and \
              election.json (works offline). Optional if the receipt is a link",
         )))
-        .arg(file("checkpoint").long("checkpoint").help(lang.pick(
+        .arg(path_option("checkpoint", "FILE").help(lang.pick(
             "公告栏上或别人保存的防改码：用它，而不用服务自己给的",
             "use a saved checkpoint, such as one from the notice board, instead of the service's",
         )))
-        .arg(file("proof").long("proof").requires("checkpoint").help(lang.pick(
+        .arg(path_option("proof", "FILE").requires("checkpoint").help(lang.pick(
             "服务给的证明（log/inclusion 的回答）：不联网时与 --checkpoint 一起用",
             "a saved response from log/inclusion; use it with --checkpoint to check offline",
         )))
-        .arg(
-            Arg::new("json").long("json").action(ArgAction::SetTrue).help(
-                lang.pick("给程序读的 JSON", "print the result as JSON")
-            )
-        )
+        .arg(flag("json").help(lang.pick("给程序读的 JSON", "print the result as JSON")))
 }
 
 /// The results of checking a receipt.
+#[derive(Default)]
 struct Findings {
     /// The name of each check, whether it passed, and its message.
     steps: Vec<(&'static str, bool, String)>,
@@ -98,10 +94,6 @@ struct Findings {
 }
 
 impl Findings {
-    const fn new() -> Self {
-        Self { steps: Vec::new(), receipt: None, log_checked: false, is_other_poll: false }
-    }
-
     fn passed(&self) -> bool {
         self.steps.iter().all(|(_, passed, _)| *passed)
     }
@@ -130,15 +122,14 @@ fn is_unpacked_record(folder: &Path) -> bool {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = |name: &str| optional_path(matches, name);
-    // clap requires the file.
-    let file = path("file").ok_or_else(|| CommandError(String::new()))?;
-    let poll = matches.get_one::<String>("poll").map(String::as_str).or_else(|| as_link(file));
+    let file = required_path(matches, "file")?;
+    let poll = optional_text(matches, "poll").or_else(|| as_link(file));
     let Some(poll) = poll else {
         let advice = lang.pick(
             "请用 --poll 说明是哪次表决：公开页的网址，或 record.zip",
             "specify the poll with --poll: the URL of its public page, or record.zip",
         );
-        return Err(CommandError(advice.into()));
+        return Err(CommandError::new(advice));
     };
 
     let inputs = Inputs { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
@@ -249,9 +240,11 @@ impl Inputs<'_> {
         let outcome = parse_saved_note(bytes).map_err(CheckpointFault::from);
         let outcome = outcome.and_then(|note| Ok(Checkpoint::open(&note, &anchor.log, &[])?.0));
         let lang = self.lang;
-        let words = |checkpoint: &Checkpoint| match lang {
-            Language::Chinese => format!("公开记录 {} 条，签名是真的", checkpoint.size),
-            Language::English => format!("valid signature, covering {} entries", checkpoint.size),
+        let words = |checkpoint: &Checkpoint| {
+            lang.select([
+                format!("公开记录 {} 条，签名是真的", checkpoint.size),
+                format!("valid signature, covering {} entries", checkpoint.size),
+            ])
         };
         findings.step(lang.pick("防改码", "Head"), outcome, words, lang)
     }
@@ -262,9 +255,11 @@ impl Inputs<'_> {
         let index = receipt.leaf.index;
         let lang = self.lang;
         let outcome = receipt.verify_in(checkpoint, proof);
-        let words = |(): &()| match lang {
-            Language::Chinese => format!("第 {index} 条就是这张选票"),
-            Language::English => format!("entry {index} is this ballot"),
+        let words = |(): &()| {
+            lang.select([
+                format!("第 {index} 条就是这张选票"),
+                format!("entry {index} is this ballot"),
+            ])
         };
         findings.log_checked = true;
         findings.step(lang.pick("公开记录", "Log"), outcome, words, lang);
@@ -303,7 +298,7 @@ impl Inputs<'_> {
 
     /// Checks the receipt offline, against the files in a folder.
     fn check_with_folder(&self, folder: &Path) -> Result<Findings, CommandError> {
-        let mut findings = Findings::new();
+        let mut findings = Findings::default();
         let read = |name| read_small(&folder.join(name), MAX_FILE_BYTES, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
         self.check_signature(&mut findings, &anchor)?;
@@ -326,7 +321,7 @@ impl Inputs<'_> {
 
     /// Verifies the whole record, then checks the receipt against it.
     fn check_with_record(&self, record: &Path) -> Result<Findings, CommandError> {
-        let mut findings = Findings::new();
+        let mut findings = Findings::default();
         let lang = self.lang;
         if let Some(path) = self.proof {
             return Err(self.unusable(
@@ -355,12 +350,7 @@ impl Inputs<'_> {
         findings.steps.push((lang.pick("选举档案", "Record"), is_record_valid, words.to_owned()));
 
         if let Some(outcome) = checkpoint {
-            let words = |checkpoint: &Checkpoint| match lang {
-                Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => {
-                    format!("matches the first {} entries of the log", checkpoint.size)
-                }
-            };
+            let words = |checkpoint: &Checkpoint| describe_matching_checkpoint(checkpoint, lang);
             findings.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }
 
@@ -388,46 +378,35 @@ fn tracker(receipt: &Receipt) -> String {
 fn to_text(findings: &Findings, lang: Language) -> String {
     let mut text = String::new();
     for (name, passed, words) in &findings.steps {
-        text.push_str(&check(
-            lang,
-            if *passed { Status::Passed } else { Status::Failed },
-            name,
-            words,
-        ));
+        let status = if *passed { Status::Passed } else { Status::Failed };
+        text.push_str(&check(lang, status, name, words));
     }
 
-    let sentence = match (&findings.receipt, lang) {
-        (Some(receipt), Language::Chinese) if findings.passed() => {
+    let sentence = match &findings.receipt {
+        Some(receipt) if findings.passed() => {
+            let [zh, en] = if findings.log_checked {
+                ["，并且在公开记录里", ", and its ballot stands in the log"]
+            } else {
+                [
+                    "；公开记录没有查（要给 --checkpoint 和 --proof）",
+                    "; the log was not checked (pass --checkpoint and --proof)",
+                ]
+            };
             let tracker = tracker(receipt);
-            let log = if findings.log_checked {
-                "，并且在公开记录里"
-            } else {
-                "；公开记录没有查（要给 --checkpoint 和 --proof）"
-            };
-            format!("这份回执是真的{log}。查票码 {tracker}。")
+            [
+                format!("这份回执是真的{zh}。查票码 {tracker}。"),
+                format!("The receipt is genuine{en}. Tracker: {tracker}"),
+            ]
         }
-        (Some(receipt), Language::English) if findings.passed() => {
-            let log = if findings.log_checked {
-                ", and its ballot stands in the log"
-            } else {
-                "; the log was not checked (pass --checkpoint and --proof)"
-            };
-            format!("The receipt is genuine{log}. Tracker: {}", tracker(receipt))
-        }
-        _ if findings.is_other_poll => lang.select(OTHER_POLL).to_owned(),
-        (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
-        (_, Language::English) => {
+        _ if findings.is_other_poll => OTHER_POLL.map(String::from),
+        _ => [
+            "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
             "Verification failed. Keep the receipt and this output, and file an objection."
-                .to_owned()
-        }
+                .to_owned(),
+        ],
     };
 
-    let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
-    text.push_str(&format!(
-        "{}\n",
-        paint(if findings.passed() { GOOD } else { BAD }, lines.trim_end())
-    ));
-    text
+    text + &write_conclusion(&lang.select(sentence), findings.passed(), lang)
 }
 
 fn to_json(findings: &Findings) -> String {

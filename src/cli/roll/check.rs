@@ -6,7 +6,6 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::value_parser;
 use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, RowCode, WordMeaning,
     check_names_are_unmasked, describe_missing_columns, preview, read,
@@ -15,10 +14,10 @@ use yepiao_election::roll::Counting;
 use yepiao_election::rules::{RuleSet, find_place};
 
 use super::{human, json};
-use crate::cli::files::path_option;
+use crate::cli::args::{flag, option, path_argument, path_option};
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
-use crate::cli::{files, unix_seconds};
+use crate::cli::{clock_error, files, unix_seconds};
 
 /// China's UTC offset. The local date determines who is a minor.
 const UTC_OFFSET_HOURS: i8 = 8;
@@ -38,20 +37,15 @@ pub(super) fn command(lang: Language) -> Command {
             "check a roll (.xlsx, .xls, .et or .csv), row by row",
         ))
         .arg(
-            Arg::new("file")
-                .value_name(lang.pick("文件", "FILE"))
+            path_argument("file", lang.pick("文件", "FILE"))
                 .required(true)
-                .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("名册文件；- 为标准输入", "the roll; - for standard input")),
         )
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
-            "给程序读的 JSON（格式见 --help）",
-            "print JSON (see --help for the fields)",
-        )))
+        .arg(flag("json").help(
+            lang.pick("给程序读的 JSON（格式见 --help）", "print JSON (see --help for the fields)"),
+        ))
         .arg(
-            Arg::new("map")
-                .long("map")
-                .value_name(lang.pick("列=内容", "COLUMN=FIELD"))
+            option("map", lang.pick("列=内容", "COLUMN=FIELD"))
                 .action(ArgAction::Append)
                 .value_parser(parse_mapping)
                 .help(lang.pick(
@@ -61,9 +55,7 @@ pub(super) fn command(lang: Language) -> Command {
                 )),
         )
         .arg(
-            Arg::new("word")
-                .long("word")
-                .value_name(lang.pick("词=意思", "WORD=MEANING"))
+            option("word", lang.pick("词=意思", "WORD=MEANING"))
                 .action(ArgAction::Append)
                 .value_parser(parse_word)
                 .help(lang.pick(
@@ -72,25 +64,19 @@ pub(super) fn command(lang: Language) -> Command {
                      with masked ID numbers (repeatable)",
                 )),
         )
-        .arg(Arg::new("without-names").long("without-names").action(ArgAction::SetTrue).help(
-            lang.pick(
-                "没有姓名的房屋也收，记作业主不详",
-                "accept rows without a name, as flats whose owner is unknown",
-            ),
-        ))
-        .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(
-            lang.pick(
-                "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
-                "rule set: national (default), a jurisdiction such as jilin-changchun, or a \
-                 rules.toml file",
-            ),
-        ))
-        .arg(
-            path_option("decisions", lang.pick("文件", "FILE"), lang.pick(
-                    "对各行的决定（JSON，格式见 --help）",
-                    "decisions about rows (JSON, see --help)",
-                )),
-        )
+        .arg(flag("without-names").help(lang.pick(
+            "没有姓名的房屋也收，记作业主不详",
+            "accept rows without a name, as flats whose owner is unknown",
+        )))
+        .arg(option("rules", lang.pick("规则", "PROFILE")).help(lang.pick(
+            "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
+            "rule set: national (default), a jurisdiction such as jilin-changchun, or a \
+             rules.toml file",
+        )))
+        .arg(path_option("decisions", lang.pick("文件", "FILE")).help(lang.pick(
+            "对各行的决定（JSON，格式见 --help）",
+            "decisions about rows (JSON, see --help)",
+        )))
         .after_help(exits)
         .after_long_help(format!(
             "{exits}\n\n{}{}",
@@ -164,27 +150,21 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
                 print(&json::unusable(&en), lang)?;
             }
             let words = lang.select([zh, en]);
-            return Err(CommandError(format!("{}: {}", shown(path), printable(&words, 400))));
+            return Err(CommandError::at(path, printable(&words, 400)));
         }
     };
 
     // This should not fail, because the preview already excludes invalid rows.
-    let roll = match preview.build_roll() {
-        Ok(roll) => roll,
-        Err(faults) => {
-            let fault = faults.first().map_or_default(ToString::to_string);
-            return Err(CommandError(format!("{}: {fault}", shown(path))));
-        }
-    };
+    let roll = preview.build_roll().map_err(|faults| {
+        CommandError::at(path, faults.first().map_or_default(ToString::to_string))
+    })?;
 
-    print(
-        &if as_json {
-            json::report(&preview, &roll)
-        } else {
-            human::report(path, &preview, &roll, lang)
-        },
-        lang,
-    )?;
+    let report = if as_json {
+        json::report(&preview, &roll)
+    } else {
+        human::report(path, &preview, &roll, lang)
+    };
+    print(&report, lang)?;
     Ok(if preview.waiting.is_empty() { Exit::Good } else { Exit::Invalid })
 }
 
@@ -197,7 +177,7 @@ fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, CommandE
             let path = Path::new(named);
             RuleSet::parse(&files::read(path, lang)?).map_err(|faults| {
                 let fault = faults.first().map_or_default(ToString::to_string);
-                CommandError(format!("{}: {}", shown(path), printable(&fault, 300)))
+                CommandError::at(path, printable(&fault, 300))
             })?
         }
     };
@@ -217,9 +197,7 @@ fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>,
 }
 
 fn today(lang: Language) -> Result<jiff::civil::Date, CommandError> {
-    let clock_error =
-        || CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into());
-    let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error())?;
-    let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error())?;
+    let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error(lang))?;
+    let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error(lang))?;
     Ok(time.to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())
 }

@@ -7,7 +7,7 @@ use std::path::Path;
 use yepiao_assembly::roll_import::{
     Correction, Field, Note, Preview, Repair, RowCode, RowPosition, Topic, Waiting, discreet_name,
 };
-use yepiao_election::language::Language;
+use yepiao_election::language::{Language, Text};
 use yepiao_election::roll::{Finding, Roll, UnitUse};
 use yepiao_election::weight::SquareMetres;
 
@@ -85,10 +85,11 @@ impl Page<'_> {
             } else {
                 format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS))
             };
-            let line = match (layout.heading_line, lang) {
-                (Some(line), Language::Chinese) => format!("列名在第 {line} 行"),
-                (Some(line), Language::English) => format!("headings on line {line}"),
-                (None, _) => lang
+            let line = match layout.heading_line {
+                Some(line) => {
+                    lang.select([format!("列名在第 {line} 行"), format!("headings on line {line}")])
+                }
+                None => lang
                     .pick(
                         "没有列名，按内容认定",
                         "no headings; columns detected from their content",
@@ -101,9 +102,8 @@ impl Page<'_> {
                 layout.columns.iter().filter(|column| column.field != Some(Field::Ignored));
             let columns: Vec<String> = columns
                 .map(|column| {
-                    let field = column.field.map_or(lang.pick("？", "?"), |field| match lang {
-                        Language::Chinese => field.title(),
-                        Language::English => field.key(),
+                    let field = column.field.map_or(lang.pick("？", "?"), |field| {
+                        lang.select([field.title(), field.key()])
                     });
                     format!("{}={field}", column.letter)
                 })
@@ -117,22 +117,17 @@ impl Page<'_> {
             [UnitUse::Residential, UnitUse::Shop, UnitUse::Parking, UnitUse::Storage].map(count);
         let total = self.roll.total();
         let area = SquareMetres(total.area);
-        text.push_str(&match lang {
-            Language::Chinese => wrap_hanging(
-                "可用：",
-                &format!(
-                    "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
-                    total.people
-                ),
+        let accepted = lang.select([
+            format!(
+                "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
+                total.people
             ),
-            Language::English => wrap_hanging(
-                "In: ",
-                &format!(
-                    "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
-                    total.people
-                ),
+            format!(
+                "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
+                total.people
             ),
-        });
+        ]);
+        text.push_str(&wrap_hanging(lang.pick("可用：", "In: "), &accepted));
         text
     }
 
@@ -140,10 +135,7 @@ impl Page<'_> {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
         let sheet = sheet
             .map_or_default(|layout| format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS)));
-        match self.lang {
-            Language::Chinese => format!("{sheet}第 {} 行", at.line),
-            Language::English => format!("{sheet}line {}", at.line),
-        }
+        self.lang.select([format!("{sheet}第 {} 行", at.line), format!("{sheet}line {}", at.line)])
     }
 
     /// Lists the rows that need review, grouped by reason so that similar ones can be fixed
@@ -184,10 +176,11 @@ impl Page<'_> {
                     );
                 }
                 if let Some(count) = cause.map(|rows| rows.len()).filter(|count| *count > 1) {
-                    line.push_str(&match self.lang {
-                        Language::Chinese => format!("（共 {count} 行）"),
-                        Language::English => format!(" ({count} rows)"),
-                    });
+                    line.push_str(
+                        &self
+                            .lang
+                            .select([format!("（共 {count} 行）"), format!(" ({count} rows)")]),
+                    );
                 }
                 let others: Vec<String> =
                     wait.others.iter().take(EXAMPLES).map(|at| self.format_position(*at)).collect();
@@ -216,14 +209,10 @@ impl Page<'_> {
         let Some(first) = self.preview.skipped.first() else { return String::new() };
         let count = self.preview.skipped.len();
         let first = self.format_position(*first);
-        let what = match self.lang {
-            Language::Chinese => {
-                format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）")
-            }
-            Language::English => {
-                format!("skipped {count} lines of totals, headings or notes (the first is {first})")
-            }
-        };
+        let what = self.lang.select([
+            format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）"),
+            format!("skipped {count} lines of totals, headings or notes (the first is {first})"),
+        ]);
         format!("\n{}", wrap_hanging("", &what))
     }
 
@@ -245,69 +234,58 @@ impl Page<'_> {
             for correction in corrections.iter().take(EXAMPLES) {
                 let from = printable(&correction.from, MAX_CELL_CHARS);
                 let to = printable(&correction.to, MAX_CELL_CHARS);
-                text.push_str(&wrap_hanging(
-                    "    ",
-                    &format!(
-                        "{}{}“{from}” → “{to}”",
-                        self.format_position(correction.at),
-                        self.lang.pick("：", ": ")
-                    ),
-                ));
+                let place = self.format_position(correction.at);
+                let colon = self.lang.pick("：", ": ");
+                text.push_str(&wrap_hanging("    ", &format!("{place}{colon}“{from}” → “{to}”")));
             }
         }
         text
     }
 
+    fn describe_finding(&self, finding: &Finding) -> Option<Text<String>> {
+        let list_units = |voter| units_of(self.roll, voter).join("、");
+        Some(match finding {
+            Finding::PartialOverlap { voters, shared } => {
+                let names: Vec<String> = shared.iter().map(|name| discreet_name(name)).collect();
+                let names = names.join("、");
+                let [first, second] = voters.map(list_units);
+                [
+                    format!(
+                        "{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"
+                    ),
+                    format!(
+                        "{first} and {second} share some owners ({names}) but count as \
+                         two voters; please record a decision"
+                    ),
+                ]
+            }
+            Finding::SeveralDevelopers { .. } => [
+                "标为未售的房屋有几个建设单位：请核对".to_owned(),
+                "the unsold units list more than one developer; please check".to_owned(),
+            ],
+            Finding::RepresentativesDiffer { voter, .. } => {
+                let units = list_units(*voter);
+                [
+                    format!("{units} 写了几位表决代表：只能有一位"),
+                    format!("{units} list several representatives, but only one is allowed"),
+                ]
+            }
+            Finding::RepresentativeMissing { voter } => {
+                let units = list_units(*voter);
+                [
+                    format!("{units} 由几人共有，没有写表决代表"),
+                    format!("{units} has several owners and no representative"),
+                ]
+            }
+            // These are already confirmed or carry no vote, so only the JSON report lists them.
+            Finding::Unidentified { .. } | Finding::OnlyUncountedUnits { .. } => return None,
+        })
+    }
+
     fn render_findings(&self) -> String {
         let mut lines = Vec::new();
         for finding in self.roll.findings() {
-            match (finding, self.lang) {
-                (Finding::PartialOverlap { voters, shared }, lang) => {
-                    let names: Vec<String> =
-                        shared.iter().map(|name| discreet_name(name)).collect();
-                    let units = voters.map(|voter| units_of(self.roll, voter).join("、"));
-                    let [first, second] = units;
-                    let names = names.join("、");
-                    lines.push(match lang {
-                        Language::Chinese => format!(
-                            "{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"
-                        ),
-                        Language::English => {
-                            format!(
-                                "{first} and {second} share some owners ({names}) but count as \
-                                 two voters; please record a decision"
-                            )
-                        }
-                    });
-                }
-                (Finding::SeveralDevelopers { .. }, lang) => lines.push(
-                    lang.pick(
-                        "标为未售的房屋有几个建设单位：请核对",
-                        "the unsold units list more than one developer; please check",
-                    )
-                    .to_owned(),
-                ),
-                (Finding::RepresentativesDiffer { voter, .. }, lang) => {
-                    let units = units_of(self.roll, *voter).join("、");
-                    lines.push(match lang {
-                        Language::Chinese => format!("{units} 写了几位表决代表：只能有一位"),
-                        Language::English => {
-                            format!("{units} list several representatives, but only one is allowed")
-                        }
-                    });
-                }
-                (Finding::RepresentativeMissing { voter }, lang) => {
-                    let units = units_of(self.roll, *voter).join("、");
-                    lines.push(match lang {
-                        Language::Chinese => format!("{units} 由几人共有，没有写表决代表"),
-                        Language::English => {
-                            format!("{units} has several owners and no representative")
-                        }
-                    });
-                }
-                // These are already confirmed or carry no vote, so only the JSON report lists them.
-                (Finding::Unidentified { .. } | Finding::OnlyUncountedUnits { .. }, _) => {}
-            }
+            lines.extend(self.describe_finding(finding).map(|line| self.lang.select(line)));
         }
 
         let mut text = String::new();
@@ -322,16 +300,8 @@ impl Page<'_> {
 
     fn render_notes(&self) -> String {
         let line = |note: &Note| {
-            wrap_hanging(
-                if note.check { "! " } else { "  " },
-                &printable(
-                    match self.lang {
-                        Language::Chinese => &note.zh,
-                        Language::English => &note.en,
-                    },
-                    600,
-                ),
-            )
+            let text = printable(self.lang.select([&note.zh, &note.en]), 600);
+            wrap_hanging(if note.check { "! " } else { "  " }, &text)
         };
         let lines: String = self.preview.notes().into_iter().map(line).collect();
         if lines.is_empty() {
@@ -348,28 +318,24 @@ impl Page<'_> {
         let corrected = self.preview.corrected.len();
         let checks = self.preview.notes().iter().any(|note| note.check);
 
-        let sentence = match (waiting, self.lang) {
-            (0, Language::Chinese) if checks => {
-                format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。")
-            }
-            (0, Language::English) if checks => {
+        let sentence = match waiting {
+            0 if checks => self.lang.select([
+                format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。"),
                 format!(
                     "The rows that were read can be imported, but check the items marked “!”; \
                      {corrected} corrections."
-                )
-            }
-            (0, Language::Chinese) => format!("每一行都可以用；更正了 {corrected} 处。"),
-            (0, Language::English) => {
-                format!("Every row can be imported; {corrected} corrections.")
-            }
-            (_, Language::Chinese) => {
-                format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。")
-            }
-            (_, Language::English) => {
+                ),
+            ]),
+            0 => self.lang.select([
+                format!("每一行都可以用；更正了 {corrected} 处。"),
+                format!("Every row can be imported; {corrected} corrections."),
+            ]),
+            _ => self.lang.select([
+                format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。"),
                 format!(
                     "{waiting} rows need review and are not counted yet; {corrected} corrections."
-                )
-            }
+                ),
+            ]),
         };
         format!("\n{}", wrap_hanging("", &sentence))
     }

@@ -5,7 +5,6 @@ use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use clap::value_parser;
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
 use yepiao_flows::accounts::audit::{self, ChainStatus};
@@ -13,10 +12,11 @@ use yepiao_flows::upkeep::moving;
 use yepiao_platform::files::{persist_new, sync_folder};
 use yepiao_server::describe_space_shortage;
 use yepiao_store::base::identity;
-use yepiao_store::{self as store, BackupError, Connection, StoreError, TimeDelta, Timestamp};
+use yepiao_store::{self as store, BackupError, Connection, TimeDelta, Timestamp};
 
-use super::{describe_start_fault, options, rotate};
-use crate::cli::files::{fault, folder_of};
+use super::{Explain as _, options, rotate};
+use crate::cli::args::{flag, option, path_argument};
+use crate::cli::files::{cannot_read, cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::unix_seconds;
 
@@ -37,34 +37,20 @@ pub(super) fn command(lang: Language) -> Command {
             "back up the database, even while the service runs",
         ))
         .arg(
-            Arg::new("file")
-                .value_name("FILE")
+            path_argument("file", "FILE")
                 .required_unless_present("rotate")
-                .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("新的备份文件（SQLite）", "the backup file to create (SQLite)")),
         )
-        .arg(
-            Arg::new("rotate")
-                .long("rotate")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("file")
-                .help(lang.pick(
-                    "备份到备份文件夹，成功以后删除最旧的；SQLite 和 PostgreSQL 都可以",
-                    "back up to the backup folder, then delete the oldest backups; for SQLite and PostgreSQL",
-                )),
-        )
+        .arg(flag("rotate").conflicts_with("file").help(lang.pick(
+            "备份到备份文件夹，成功以后删除最旧的；SQLite 和 PostgreSQL 都可以",
+            "back up to the backup folder, then delete the oldest backups; for SQLite and PostgreSQL",
+        )))
         .arg(options::backup_dir_arg(lang))
         .args(super::simulation::clock_and_secrets_args(lang))
-        .arg(
-            Arg::new("backup-keep")
-                .long("backup-keep")
-                .env("YEPIAO_BACKUP_KEEP")
-                .value_name("N")
-                .help(lang.pick(
-                    "--rotate 保留几份备份；不写就是 14",
-                    "how many backups --rotate keeps (default: 14)",
-                )),
-        )
+        .arg(option("backup-keep", "N").env("YEPIAO_BACKUP_KEEP").help(lang.pick(
+            "--rotate 保留几份备份；不写就是 14",
+            "how many backups --rotate keeps (default: 14)",
+        )))
 }
 
 /// Converts a backup error into a message in the user's language.
@@ -75,24 +61,12 @@ fn describe_backup_error(path: &Path, copy: &BackupError, lang: Language) -> Com
                 "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
                 "for PostgreSQL, use yepiao backup --rotate, or pg_dump --format=custom",
             );
-            return CommandError(format!("{}: {advice}", shown(path)));
+            return CommandError::at(path, advice);
         }
         BackupError::Damaged(_) => lang.pick("备份已损坏", "the backup is damaged"),
         BackupError::Store(_) => lang.pick("数据库不能用", "database"),
     };
     CommandError(format!("{}: {what}: {copy}", shown(path)))
-}
-
-pub(super) fn describe_store_error(error: StoreError, lang: Language) -> CommandError {
-    describe_start_fault(&error.into(), lang)
-}
-
-pub(super) fn cannot_read(path: &Path, error: &io::Error, lang: Language) -> CommandError {
-    fault(path, lang.pick("不能读取", "cannot be read"), error, lang)
-}
-
-pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> CommandError {
-    fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
 }
 
 /// The current time, rounded down to a second.
@@ -114,7 +88,7 @@ pub(super) fn read_system_clock(lang: Language) -> Result<Timestamp, CommandErro
 pub(super) fn connect(url: &str, lang: Language) -> Result<Connection, CommandError> {
     options::check_sqlite_url(url, true, lang)?;
 
-    Connection::open(url).map_err(|error| describe_store_error(error, lang))
+    Connection::open(url).explain(lang)
 }
 
 /// Deletes what interrupted backups and restores have left behind. Errors are ignored, because they
@@ -180,18 +154,12 @@ pub(super) fn verify_audit_log(
 ) -> Result<Vec<ChainStatus>, CommandError> {
     let chains =
         audit::verify(copy).map_err(|error| describe_backup_error(path, &error.into(), lang))?;
-    match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
-        None => Ok(chains),
-        Some((chain, why)) => {
-            let what = lang.pick("操作记录断了", "the audit log is broken");
-            Err(CommandError(format!(
-                "{}: {what}: {} {}: {why}",
-                shown(path),
-                chain.id,
-                chain.valid_entry_count
-            )))
-        }
-    }
+    let Some((chain, why)) = chains.iter().find_map(|chain| Some((chain, chain.fault?))) else {
+        return Ok(chains);
+    };
+
+    let what = lang.pick("操作记录断了", "the audit log is broken");
+    Err(CommandError::at(path, format!("{what}: {} {}: {why}", chain.id, chain.valid_entry_count)))
 }
 
 /// Copies a SQLite database to `file` and verifies the copy. `path` is the backup's final name, for

@@ -4,17 +4,13 @@ use rand_core::Rng as _;
 use yepiao_flows::upkeep::moving::{self, MoveError, MoveOutcome};
 use yepiao_store::{self as store, Connection};
 
-use super::{describe_start_fault, options};
+use super::{Explain as _, options};
+use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::random;
 
 pub(super) fn command(lang: Language) -> Command {
-    let to = Arg::new("to")
-        .long("to")
-        .env("YEPIAO_MOVE_TO")
-        .hide_env_values(true)
-        .value_name("URL")
-        .required(true);
+    let to = option("to", "URL").env("YEPIAO_MOVE_TO").hide_env_values(true).required(true);
     options::with_database(Command::new("move"), lang)
         .about(lang.pick(
             "把停下的服务从 SQLite 搬到 PostgreSQL",
@@ -36,12 +32,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "you can only move from SQLite to PostgreSQL: use --database sqlite:FILE and --to \
              postgres://…",
         );
-        return Err(CommandError(advice.into()));
+        return Err(CommandError::new(advice));
     }
 
     let mut source = options::connect(matches, lang)?;
-    let (mut target, _link) = Connection::open_with_timeout(to, None)
-        .map_err(|error| describe_start_fault(&error.into(), lang))?;
+    let (mut target, _link) = Connection::open_with_timeout(to, None).explain(lang)?;
 
     let mut id = [0; 16];
     random(lang)?.fill_bytes(&mut id);
@@ -70,19 +65,15 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
 
     let table_count = tables.len();
     let row_count = tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add);
-    match lang {
-        Language::Chinese => {
-            format!(
-                "搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"
-            )
-        }
-        Language::English => {
-            format!(
-                "Moved {row_count} rows in {table_count} tables. Both databases match, and \
-                 {log_count} logs are intact."
-            )
-        }
-    }
+    lang.select([
+        format!(
+            "搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"
+        ),
+        format!(
+            "Moved {row_count} rows in {table_count} tables. Both databases match, and \
+             {log_count} logs are intact."
+        ),
+    ])
 }
 
 fn describe_fault(error: &MoveError, lang: Language) -> CommandError {

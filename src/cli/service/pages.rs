@@ -3,16 +3,16 @@
 
 use std::path::PathBuf;
 
-use clap::value_parser;
 use yepiao_crypto::hash::Digest;
 
+use crate::cli::args::path_option;
 use crate::cli::files::{NewFile, create_folder};
 use crate::cli::prelude::*;
 use crate::cli::version;
 use crate::pages::PAGES;
 
 pub(super) fn command(lang: Language) -> Command {
-    let out = Arg::new("out").long("out").value_name("DIR").value_parser(value_parser!(PathBuf));
+    let out = path_option("out", "DIR");
     Command::new("pages")
         .about(
             lang.pick("打印离线网页的 SHA-256", "print the SHA-256 of the pages that work offline"),
@@ -26,7 +26,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         "this binary was built without the web app; rebuild it without YEPIAO_PAGES=none",
     );
     let pages = yepiao_server::offline_pages(PAGES, version::label())
-        .ok_or_else(|| CommandError(without.into()))?;
+        .ok_or_else(|| CommandError::new(without))?;
 
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         create_folder(folder, lang)?;

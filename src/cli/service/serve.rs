@@ -10,7 +10,8 @@ use yepiao_api::ROUTES;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_server::{Service, StartFault};
 
-use super::{describe_start_fault, first_account, first_start, options};
+use super::{Explain as _, describe_start_fault, first_account, first_start, options};
+use crate::cli::args::{choice_option, option, optional_text};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -20,10 +21,8 @@ pub(super) fn command(lang: Language) -> Command {
             "run the service, creating its database if needed",
         ))
         .arg(
-            Arg::new("listen")
-                .long("listen")
+            option("listen", "HOST:PORT")
                 .env("YEPIAO_LISTEN")
-                .value_name("HOST:PORT")
                 .default_value("127.0.0.1:8080")
                 .help(lang.pick(
                     "监听的地址；端口 0 表示任选一个",
@@ -32,18 +31,14 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .arg(
             // Compose and Kubernetes use YEPIAO_PORT for other things, so this has no variable.
-            Arg::new("port").long("port").value_name("N").value_parser(value_parser!(u16)).help(
-                lang.pick(
-                    "端口，代替 --listen 里的端口；0 表示任选一个",
-                    "the port, instead of the one in --listen; 0 picks a free one",
-                ),
-            ),
+            option("port", "N").value_parser(value_parser!(u16)).help(lang.pick(
+                "端口，代替 --listen 里的端口；0 表示任选一个",
+                "the port, instead of the one in --listen; 0 picks a free one",
+            )),
         )
         .arg(
-            Arg::new("cache-mib")
-                .long("cache-mib")
+            option("cache-mib", "N")
                 .env("YEPIAO_CACHE_MIB")
-                .value_name("N")
                 .default_value("256")
                 .value_parser(value_parser!(u64).range(1..=1_000_000))
                 .help(lang.pick(
@@ -52,34 +47,21 @@ pub(super) fn command(lang: Language) -> Command {
                      much disk space",
                 )),
         )
-        .arg(super::cors::option(lang).env("YEPIAO_CORS_ORIGINS"))
+        .arg(super::cors::origins_arg(lang).env("YEPIAO_CORS_ORIGINS"))
+        .arg(option("log", "FILTER").env("YEPIAO_LOG").default_value("info").help(lang.pick(
+            "日志的详细程度：error、warn、info、debug",
+            "log level: error, warn, info, debug",
+        )))
         .arg(
-            Arg::new("log")
-                .long("log")
-                .env("YEPIAO_LOG")
-                .value_name("FILTER")
-                .default_value("info")
-                .help(lang.pick(
-                    "日志的详细程度：error、warn、info、debug",
-                    "log level: error, warn, info, debug",
-                )),
-        )
-        .arg(
-            Arg::new("log-format")
-                .long("log-format")
+            choice_option("log-format", &["json", "text"])
                 .env("YEPIAO_LOG_FORMAT")
-                .value_name("json|text")
-                .value_parser(["json", "text"])
-                .hide_possible_values(true)
                 .default_value("text")
                 .help(lang.pick("日志的格式", "log format")),
         )
         .arg(
-            Arg::new("test-without")
-                .long("test-without")
+            option("test-without", "sms,public-url")
                 .requires("test-time")
                 .hide(true)
-                .value_name("sms,public-url")
                 .value_delimiter(',')
                 .value_parser(["sms", "public-url"])
                 .help(lang.pick(
@@ -139,13 +121,13 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), CommandError
     let filter = choose_log_filter(matches, std::io::stderr().is_terminal());
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
-        .map_err(|_| CommandError(lang.pick("--log: 写法不对", "--log: invalid filter").into()))?;
+        .map_err(|_| CommandError::new(lang.pick("--log: 写法不对", "--log: invalid filter")))?;
 
     let builder = tracing_subscriber::fmt()
         .with_env_filter(filter)
         .with_writer(std::io::stderr)
         .with_ansi(false);
-    let init_result = match matches.get_one::<String>("log-format").map(String::as_str) {
+    let init_result = match optional_text(matches, "log-format") {
         Some("json") => builder.json().flatten_event(true).try_init(),
         _ => builder.try_init(),
     };
@@ -227,7 +209,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let folder_lock = first_start::prepare(matches, lang)?;
     let settings = options::settings(matches, &public_url, lang)?;
     let authority = super::time_stamps::read_authority(matches, Some(&settings.keys));
-    let opened = options::open_with_settings(matches, settings, lang);
+    let opened = options::open_service(matches, settings, lang);
     let service = super::restore::check_startup(opened, options::database(matches), lang)?;
     drop(folder_lock);
 
@@ -238,9 +220,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         .with_backup_folder(options::backup_folder(matches))
         .with_https_ca_file(options::https_ca_file(matches));
 
-    let alert_webhook = super::alerts::read_webhook(matches)
-        .map_err(|words| super::alerts::describe_fault(&words, lang))?;
-    let authority = authority.map_err(|words| super::alerts::describe_fault(&words, lang))?;
+    let to_error = |words| CommandError(lang.select(words));
+    let alert_webhook = super::alerts::read_webhook(matches).map_err(to_error)?;
+    let authority = authority.map_err(to_error)?;
     let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
 
     let cache_bytes = matches
@@ -253,7 +235,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         Some(listener) => service.start_on(listener, ROUTES),
         None => service.start(&listen_address, ROUTES),
     };
-    let running_service = started.map_err(|fault| describe_start_fault(&fault, lang))?;
+    let running_service = started.explain(lang)?;
     let service = running_service.service();
 
     // Requests are already being served, so neither failure below is a reason to stop.
@@ -269,7 +251,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         tracing::error!(%fault, "the check for a first account failed");
     }
 
-    running_service.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
+    running_service.wait().explain(lang)?;
     Ok(Exit::Good)
 }
 

@@ -26,18 +26,21 @@ mod tally;
 mod tests;
 
 use std::fmt::Display;
+use std::path::Path;
 
 pub(crate) use check::{meaning, name};
-pub(crate) use limits::LIMITS;
+pub(crate) use limits::{Limit, RECORD_LIMITS, list_archive_limits};
 pub(crate) use log::state_word;
-pub(crate) use outcome::{conclusion, sign, stage, word};
+pub(crate) use outcome::{conclusion, is_failure, sign, stage, word};
 pub(crate) use record::{
-    RECORD_LIMITS, record_check, record_conclusion, record_meaning, record_stage, record_stage_code,
+    record_check, record_conclusion, record_meaning, record_stage, record_stage_code,
 };
 pub(crate) use roll_import::{repaired, waits};
 use yepiao_crypto::group::NotAPoint;
 use yepiao_election::json::JsonFault;
 use yepiao_election::language::Language;
+
+use super::CommandError;
 
 /// A value with a Chinese message. `Display` provides the English one.
 pub(crate) trait Chinese: Display {
@@ -50,6 +53,11 @@ pub(crate) trait Chinese: Display {
             Language::Chinese => self.zh(),
             Language::English => self.to_string(),
         }
+    }
+
+    /// The error of a command that has found this fault in a file.
+    fn in_file(&self, path: &Path, lang: Language) -> CommandError {
+        CommandError::at(path, self.say(lang))
     }
 }
 

@@ -4,15 +4,15 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 use super::key::Key;
 use super::key_argument;
+use crate::cli::args::{option, path_option, required_path};
 use crate::cli::files::NewFile;
-use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, passphrase, random, vault};
@@ -24,13 +24,7 @@ const MAX_MESSAGE_BYTES: u64 = 1 << 20;
 const MAX_JOINT_KEY_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
-    let number = |name: &'static str, help| {
-        Arg::new(name)
-            .long(name)
-            .value_name("N")
-            .value_parser(value_parser!(u32).range(1..=255))
-            .help(help)
-    };
+    let number = |name| option(name, "N").value_parser(value_parser!(u32).range(1..=255));
     let about = lang.pick(
         "几个人共管一把钥匙：每个人反复运行同一条命令，直到做好",
         "create a joint key; each member reruns this until it is done",
@@ -38,10 +32,10 @@ pub(super) fn command(lang: Language) -> Command {
     let long = lang.pick(
         "几个人共管一把钥匙，超过半数的人到场才能开票。\n\
          每人第一次运行时写明自己的号数、总人数和开票所需人数，例如：\n\
-           \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹 \\\n\
-             \x20   --member 2 --members 3 --threshold 2\n\
+         \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹 \\\n\
+         \x20   --member 2 --members 3 --threshold 2\n\
          程序在文件夹里放一个文件；请发给其他成员，把收到的文件也放进去，再运行：\n\
-           \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹\n\
+         \x20 yepiao trustee ceremony --key 钥匙 --folder 文件夹\n\
          一共三轮。每收到一份都先核对；谁的不对，程序会说是第几号成员。",
         "Several people share one key. More than half of them are needed to decrypt\n\
          the totals. On the first run, give your member number, the number of members\n\
@@ -59,37 +53,24 @@ pub(super) fn command(lang: Language) -> Command {
         .long_about(long)
         .arg(key_argument(lang))
         .arg(
-            path_option(
-                "folder",
-                "DIR",
+            path_option("folder", "DIR").required(true).help(
                 lang.pick("大家的文件放在这个文件夹里", "the folder with all members' messages"),
-            )
-            .required(true),
+            ),
         )
         .arg(
-            number(
-                "member",
-                lang.pick("第一次：自己是第几号成员", "first run: your member number"),
-            )
-            .requires_all(["members", "threshold"]),
+            number("member")
+                .requires_all(["members", "threshold"])
+                .help(lang.pick("第一次：自己是第几号成员", "first run: your member number")),
         )
         .arg(
-            number(
-                "members",
-                lang.pick("第一次：一共几个成员", "first run: the number of members"),
-            )
-            .requires("member"),
+            number("members")
+                .requires("member")
+                .help(lang.pick("第一次：一共几个成员", "first run: the number of members")),
         )
-        .arg(
-            number(
-                "threshold",
-                lang.pick(
-                    "第一次：开票要几个人，须超过一半",
-                    "first run: members needed (more than half)",
-                ),
-            )
-            .requires("member"),
-        )
+        .arg(number("threshold").requires("member").help(lang.pick(
+            "第一次：开票要几个人，须超过一半",
+            "first run: members needed (more than half)",
+        )))
         .arg(passphrase::argument(lang))
         .arg(vault::work_argument(lang))
 }
@@ -103,12 +84,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "没有这个钥匙文件；第一次运行要写 --member、--members 和 --threshold",
             "there is no such key file; on the first run, pass --member, --members and --threshold",
         );
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     }
     if !folder.is_dir() {
         let text =
             lang.pick("没有这个文件夹；请先建好", "there is no such folder; create it first");
-        return Err(CommandError(format!("{}: {text}", shown(folder))));
+        return Err(CommandError::at(folder, text));
     }
 
     let seat = new_member.map(|member| read_seat(matches, *member, lang)).transpose()?;
@@ -119,7 +100,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let Some((index, shape)) = key.custody().seat() else {
         let text = lang
             .pick("这是一人一把的钥匙，不是共管钥匙", "this is an individual key, not a joint key");
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     };
 
     // A key can sign only one poll, so a first run must never pick up one that is spent.
@@ -128,7 +109,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "这把钥匙已经用于一次表决；新的表决请另起一个文件名，并换一个文件夹",
             "this key was used for a poll; for a new one, choose another name and folder",
         );
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     }
     if seat.is_some_and(|seat| seat != (index, shape)) {
         let text = lang.pick(
@@ -136,7 +117,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             "this key was made with another --member, --members or --threshold; omit them, or choose \
              another name",
         );
-        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError::at(key_path, text));
     }
 
     let table = read_message_table(folder, shape.members(), lang)?;
@@ -232,7 +213,7 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Comman
         "与大家做出的共管钥匙不同；请移走它，再运行一次",
         "does not match the joint key from this ceremony; move it elsewhere and try again",
     );
-    Err(CommandError(format!("{}: {text}", shown(path))))
+    Err(CommandError::at(path, text))
 }
 
 fn member_error(folder: &Path, fault: &SeatFault, lang: Language) -> CommandError {
@@ -255,73 +236,56 @@ fn describe_progress(
     let members = shape.members();
     let threshold = shape.threshold();
     let place = shown(folder);
-    let mut text = match lang {
-        Language::Chinese => {
-            format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n")
-        }
-        Language::English => {
-            format!(
-                "You are member {index} of {members}; {threshold} are needed to decrypt the \
-                 totals.\n"
-            )
-        }
-    };
+    let mut text = lang.select([
+        format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n"),
+        format!(
+            "You are member {index} of {members}; {threshold} are needed to decrypt the \
+             totals.\n"
+        ),
+    ]);
 
     for (step, _) in &progress.publish {
         let name = file_name(*step, index);
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number())
-            }
-            Language::English => format!(
-                "Round {}: {name} is ready; send it to every other member.\n",
-                step.number()
-            ),
-        });
+        text.push_str(&lang.select([
+            format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number()),
+            format!("Round {}: {name} is ready; send it to every other member.\n", step.number()),
+        ]));
     }
 
     if let Some(certificates) = &progress.certificates {
         let code = certificates.spoken();
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n")
-            }
-            Language::English => {
-                format!(
-                    "Read these digits to the other members by phone. They must match:\n  {code}\n"
-                )
-            }
-        });
+        text.push_str(&lang.select([
+            format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n"),
+            format!(
+                "Read these digits to the other members by phone. They must match:\n  {code}\n"
+            ),
+        ]));
     }
 
     if let Some((step, missing)) = &progress.missing {
         let names = missing.iter().map(|member| file_name(*step, *member)).collect::<Vec<_>>();
-        text.push_str(&match lang {
-            Language::Chinese => {
-                format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、"))
-            }
-            Language::English => {
-                format!(
-                    "Still missing from {place}: {}.\n\
-                     Once you have them, run the same command again.\n",
-                    names.join(", ")
-                )
-            }
-        });
+        text.push_str(&lang.select([
+            format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、")),
+            format!(
+                "Still missing from {place}: {}.\n\
+                 Once you have them, run the same command again.\n",
+                names.join(", ")
+            ),
+        ]));
     }
 
     if progress.joint.is_some() {
-        text.push_str(&match lang {
-            Language::Chinese => format!(
+        text.push_str(&lang.select([
+            format!(
                 "共管钥匙做好了：{JOINT}，请交给主持人，它是公开的。\n\
                  等其他成员的程序也说做好了，才算完成。自己的钥匙文件和口令保管好，开票时要用。\n"
             ),
-            Language::English => format!(
+            format!(
                 "The joint key is ready: {JOINT}. Give it to the organiser; it is public.\n\
                  The ceremony is complete once every member sees this message. Keep your key \
                  file and passphrase for decryption.\n"
             ),
-        });
+        ]));
     }
     text
 }

@@ -4,16 +4,14 @@
 //! phone. This stops an attacker from getting two tallies decrypted by showing the trustees
 //! different records. The key is then locked to the statement before it signs.
 
-use std::path::Path;
-
 use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
-use super::material::{arguments, with_checked_record};
+use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument};
+use crate::cli::args::{flag, option, optional_text, path_option, required_path};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
-use crate::cli::files::{path_option, required_path};
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::{passphrase, vault};
@@ -25,26 +23,23 @@ pub(super) fn command(lang: Language) -> Command {
             "verify the record, lock your key to it, and sign it",
         ))
         .args(arguments(lang))
-        .arg(Arg::new("heard").long("heard").value_name("DIGITS").help(
+        .arg(option("heard", "DIGITS").help(
             lang.pick(
                 "另一位保管人在电话里念的数字",
                 "digits another trustee read out by telephone",
             ),
         ))
-        .arg(
-            Arg::new("not-compared")
-                .long("not-compared")
-                .action(ArgAction::SetTrue)
-                .conflicts_with("heard")
-                .help(lang.pick(
-                    "没有与任何人核对就签名（危险）",
-                    "sign without comparing digits (dangerous)",
-                )),
-        )
+        .arg(flag("not-compared").conflicts_with("heard").help(
+            lang.pick(
+                "没有与任何人核对就签名（危险）",
+                "sign without comparing digits (dangerous)",
+            ),
+        ))
         .arg(key_argument(lang))
         .arg(
-            path_option("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
-                .required(true),
+            path_option("out", "FILE")
+                .required(true)
+                .help(lang.pick("签名写到此文件", "write the signature here")),
         )
         .arg(passphrase::argument(lang))
 }
@@ -53,40 +48,24 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let key_path = required_path(matches, "key")?;
     let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
-    with_checked_record(matches, lang, |request| match compare_digits(request, matches, lang)? {
-        Some(exit) => Ok(exit),
-        None => sign(request, key_path, out, matches, lang),
-    })
-}
+    let Some(request) = &check_record(matches, lang)? else { return Ok(Exit::Invalid) };
+    if let Some(exit) = compare_digits(request, matches, lang)? {
+        return Ok(exit);
+    }
 
-/// Locks the key to the statement, then writes the signature to `out`.
-fn sign(
-    request: &ToDecrypt,
-    key_path: &Path,
-    out: &Path,
-    matches: &ArgMatches,
-    lang: Language,
-) -> Result<Exit, CommandError> {
     let key = Key::open(key_path, matches, lang)?;
     print_error(backup_warning(lang));
     let signature = key.locked(request)?.sign(request)?;
     NewFile::with_content(out, &signature, lang)?.finish()?;
 
-    let text = match lang {
-        Language::Chinese => {
-            format!(
-                "已签名：{}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n",
-                shown(out)
-            )
-        }
-        Language::English => {
-            format!(
-                "Signed: give {} to the organiser.\n\
-                 When enough trustees have signed, run yepiao trustee decrypt.\n",
-                shown(out)
-            )
-        }
-    };
+    let out = shown(out);
+    let text = lang.select([
+        format!("已签名：{out}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n"),
+        format!(
+            "Signed: give {out} to the organiser.\n\
+             When enough trustees have signed, run yepiao trustee decrypt.\n"
+        ),
+    ]);
     print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }
@@ -114,22 +93,22 @@ fn compare_digits(
 
     let describe_mismatch = |heard: &str| {
         let group = find_digit_mismatch(request.statement.digest(), heard)?;
-        Some(match (group, lang) {
-            (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
-            (0, Language::English) => {
+        Some(match group {
+            0 => lang.select([
+                "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
                 "enter all 13 groups of three digits, as the other trustee reads them out"
-                    .to_owned()
-            }
-            (group, Language::Chinese) => {
+                    .to_owned(),
+            ]),
+            group => lang.select([
                 format!(
                     "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他保管人和监督人"
-                )
-            }
-            (group, Language::English) => format!(
-                "group {group} differs. Ask to hear it again. If it still differs, you have \
-                 different records: do not sign, and tell the other trustees and the supervisor \
-                 at once"
-            ),
+                ),
+                format!(
+                    "group {group} differs. Ask to hear it again. If it still differs, you have \
+                     different records: do not sign, and tell the other trustees and the supervisor \
+                     at once"
+                ),
+            ]),
         })
     };
 
@@ -137,21 +116,13 @@ fn compare_digits(
         "请输入另一位保管人在电话里念的数字: ",
         "Enter the digits that another trustee reads out: ",
     );
-    match confirm_value(
-        matches.get_one::<String>("heard").map(String::as_str),
-        prompt,
-        describe_mismatch,
-        lang,
-    )? {
+    match confirm_value(optional_text(matches, "heard"), prompt, describe_mismatch, lang)? {
         Confirmation::Right => Ok(None),
         Confirmation::Wrong => Ok(Some(Exit::Invalid)),
-        Confirmation::Nothing => Err(CommandError(
-            lang.pick(
-                "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
-                "nothing is signed yet: ask another trustee to read out the digits over the \
-                 phone, and run this again with --heard \"DIGITS\"",
-            )
-            .into(),
-        )),
+        Confirmation::Nothing => Err(CommandError::new(lang.pick(
+            "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
+            "nothing is signed yet: ask another trustee to read out the digits over the \
+             phone, and run this again with --heard \"DIGITS\"",
+        ))),
     }
 }

@@ -30,24 +30,26 @@ mod subject;
 mod totals;
 
 use std::io::{self, BufReader, IsTerminal as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use against::{Against, ComparisonError};
-use clap::value_parser;
-pub(super) use human::{BAD, GOOD, check, paint};
-use input::ErrorTracker;
+use against::Against;
+pub(super) use human::{check, write_conclusion};
+use input::{ErrorTracker, InputError};
 pub(super) use input::{FileError, Input};
 use progress::Line;
 pub(super) use record::{
-    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_losses, entries,
-    names_other_poll, parse_saved_note, read_note, refuse_public_record,
+    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_losses,
+    describe_matching_checkpoint, entries, names_other_poll, parse_saved_note, read_note,
+    refuse_public_record,
 };
 use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};
 
 use super::files::as_link;
 use super::vault::ensure_absent;
-use crate::cli::files::optional_path;
+use crate::cli::args::{
+    flag, list_paths, optional_path, path_argument, path_option, required_path,
+};
 use crate::cli::prelude::*;
 
 /// The format of the report on standard output.
@@ -72,7 +74,7 @@ impl Style {
 }
 
 pub(super) fn command(lang: Language) -> Command {
-    let file = |id: &'static str| Arg::new(id).value_parser(value_parser!(PathBuf));
+    let file = lang.pick("文件", "FILE");
     let about = lang.pick(
         "检查选举档案（record.zip）、.bel 或证据文件（evidence.zip）",
         "verify a record.zip, an evidence.zip or a .bel archive",
@@ -94,73 +96,47 @@ pub(super) fn command(lang: Language) -> Command {
     );
     Command::new("verify")
         .about(about)
-        .arg(file("file").value_name(lang.pick("文件", "FILE")).required(true).help(lang.pick(
+        .arg(path_argument("file", file).required(true).help(lang.pick(
             "record.zip、evidence.zip、.bel、解压后的文件夹或公开页的网址",
             "record.zip, evidence.zip, a .bel, an unpacked folder or a poll's URL",
         )))
-        .arg(file("against").long("against").value_name(lang.pick("旧文件", "OLDER")).help(
+        .arg(path_option("against", lang.pick("旧文件", "OLDER")).help(lang.pick(
+            "您以前保存的旧文件：证明它原样是这份文件的开头",
+            "check that this file extends an older copy",
+        )))
+        .arg(path_option("checkpoint", file).help(lang.pick(
+            "公告栏上或别人保存的防改码：证明公开记录没有改过",
+            "check the log against a saved checkpoint",
+        )))
+        .arg(path_option("later", file).action(ArgAction::Append).requires("checkpoint").help(
             lang.pick(
-                "您以前保存的旧文件：证明它原样是这份文件的开头",
-                "check that this file extends an older copy",
+                "防改码比档案新时：其后的公开记录；可写多次",
+                "log entries added later (repeatable)",
             ),
         ))
-        .arg(file("checkpoint").long("checkpoint").value_name(lang.pick("文件", "FILE")).help(
-            lang.pick(
-                "公告栏上或别人保存的防改码：证明公开记录没有改过",
-                "check the log against a saved checkpoint",
+        .arg(path_option("receipt", file).action(ArgAction::Append).help(lang.pick(
+            "您的回执：证明选票或答复在里面；可写多次",
+            "a receipt to look for; can be repeated",
+        )))
+        .arg(
+            path_option("extract", file).action(ArgAction::Append).help(
+                lang.pick("一户的参加证明；可写多次", "a flat's signed proof of participation"),
             ),
+        )
+        .arg(path_option("stamp", file).action(ArgAction::Append).help(
+            lang.pick("选举档案的时间戳（.tsr）；可写多次", "a time stamp (.tsr) for the record"),
         ))
-        .arg(
-            file("later")
-                .long("later")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .requires("checkpoint")
-                .help(lang.pick(
-                    "防改码比档案新时：其后的公开记录；可写多次",
-                    "log entries added later (repeatable)",
-                )),
-        )
-        .arg(
-            file("receipt")
-                .long("receipt")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .help(lang.pick(
-                    "您的回执：证明选票或答复在里面；可写多次",
-                    "a receipt to look for; can be repeated",
-                )),
-        )
-        .arg(
-            file("extract")
-                .long("extract")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .help(
-                    lang.pick("一户的参加证明；可写多次", "a flat's signed proof of participation"),
-                ),
-        )
-        .arg(
-            file("stamp")
-                .long("stamp")
-                .value_name(lang.pick("文件", "FILE"))
-                .action(ArgAction::Append)
-                .help(lang.pick(
-                    "选举档案的时间戳（.tsr）；可写多次",
-                    "a time stamp (.tsr) for the record",
-                )),
-        )
-        .arg(file("report").long("report").value_name(lang.pick("文件", "FILE")).help(
+        .arg(path_option("report", file).help(
             lang.pick("另存可以打印的核验报告（.html）", "also write a report to print (.html)"),
         ))
-        .arg(Arg::new("exact").long("exact").action(ArgAction::SetTrue).help(lang.pick(
+        .arg(flag("exact").help(lang.pick(
             "列出完整档案里的精确面积；不得张贴",
             "show a full record's exact areas; do not post them",
         )))
-        .arg(Arg::new("verbose").long("verbose").action(ArgAction::SetTrue).help(
+        .arg(flag("verbose").help(
             lang.pick("在终端上也列出全部检查和数字", "print the full report, even on a terminal"),
         ))
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(
+        .arg(flag("json").help(
             lang.pick("给程序读的 JSON（格式见 --help）", "print JSON (see --help for the fields)"),
         ))
         .after_help(exits)
@@ -174,26 +150,16 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    // clap already requires this argument.
-    let Some(argument) = matches.get_one::<PathBuf>("file") else {
-        return Err(CommandError(String::new()));
-    };
+    let argument = required_path(matches, "file")?;
     let url = as_link(argument);
-    let path = url.map_or(argument.as_path(), |url| Path::new(link::without_fragment(url)));
+    let path = url.map_or(argument, |url| Path::new(link::without_fragment(url)));
     let older = optional_path(matches, "against");
     let style = Style::choose(matches);
     let as_json = style == Style::Json;
 
     let [checkpoint, sheet] = ["checkpoint", "report"].map(|name| optional_path(matches, name));
     let [mut receipts, later, stamps, extracts] =
-        ["receipt", "later", "stamp", "extract"].map(|name| {
-            matches
-                .get_many::<PathBuf>(name)
-                .into_iter()
-                .flatten()
-                .map(PathBuf::as_path)
-                .collect::<Vec<_>>()
-        });
+        ["receipt", "later", "stamp", "extract"].map(|name| list_paths(matches, name));
     // The link on a receipt names the poll and also carries the receipt.
     if url.is_some_and(|url| parse_saved_note(url.as_bytes()).is_ok()) {
         receipts.push(argument);
@@ -204,13 +170,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     let unusable = |culprit: &Path, obstacle: &FileError| {
         if as_json {
-            print(
-                &json::unusable(
-                    &path.to_string_lossy(),
-                    &obstacle.line(culprit, Language::English),
-                ),
-                lang,
-            )?;
+            let error = obstacle.line(culprit, Language::English);
+            print(&json::unusable(&path.to_string_lossy(), &error), lang)?;
         }
         Err(CommandError(obstacle.line(culprit, lang)))
     };
@@ -249,13 +210,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     }
 
     if checkpoint.is_some() || !receipts.is_empty() {
-        return Err(CommandError(
-            lang.pick(
-                "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",
-                "--checkpoint, --receipt: these need a record.zip, because a .bel file has no log",
-            )
-            .to_owned(),
-        ));
+        return Err(CommandError::new(lang.pick(
+            "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",
+            "--checkpoint, --receipt: these need a record.zip, because a .bel file has no log",
+        )));
     }
     refuse_options(matches, &["stamp", "extract", "report"], lang)?;
 
@@ -266,24 +224,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let Checked { report, against } = &checked;
     let valid = report.is_valid() && against.as_ref().is_none_or(Against::holds);
 
-    if as_json {
+    let text = if as_json {
         let older = older.map(Path::to_string_lossy);
-        print(
-            &json::object(
-                &path.to_string_lossy(),
-                report,
-                older.as_deref().zip(against.as_ref()),
-                valid,
-            ),
-            lang,
-        )?;
+        json::object(&path.to_string_lossy(), report, older.as_deref().zip(against.as_ref()), valid)
     } else {
         let older = older.map(shown);
-        print(
-            &human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang),
-            lang,
-        )?;
-    }
+        human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang)
+    };
+    print(&text, lang)?;
     Ok(if valid { Exit::Good } else { Exit::Invalid })
 }
 
@@ -313,21 +261,10 @@ impl Checked {
         path: &'p Path,
         older: Option<&'p Path>,
         lang: Language,
-    ) -> Result<Self, (&'p Path, FileError)> {
+    ) -> Result<Self, InputError<'p>> {
         let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
         // Compare first, so that an unreadable copy is reported before the slow audit starts.
-        let against = match older {
-            None => None,
-            Some(older) => {
-                let mut input = Input::archive(older).map_err(|obstacle| (older, obstacle))?;
-                Some(Against::compare(&mut input, &mut newer).map_err(
-                    |unreadable| match unreadable {
-                        ComparisonError::Older(obstacle) => (older, obstacle),
-                        ComparisonError::Newer(obstacle) => (path, obstacle),
-                    },
-                )?)
-            }
-        };
+        let against = older.map(|older| Against::compare(older, path, &mut newer)).transpose()?;
 
         let mut line = Line::new(lang, newer.length);
         let mut watched = ErrorTracker::new(newer.read().map_err(|obstacle| (path, obstacle))?);

@@ -25,11 +25,6 @@ impl Line {
         Self { lang, length, last: Instant::now(), status: StatusLine::new() }
     }
 
-    /// Sets the total number of bytes to read.
-    pub(super) fn of(&mut self, length: u64) {
-        self.length = length;
-    }
-
     pub(super) fn update(&mut self, progress: Progress) {
         if self.last.elapsed() >= INTERVAL {
             self.status.show(&format_progress(self.lang, self.length, progress));
@@ -46,14 +41,10 @@ fn format_progress(lang: Language, length: u64, Progress { bytes, ballots }: Pro
         .min(100);
     let read = bytes >> 20;
     let all = length >> 20;
-    match lang {
-        Language::Chinese => {
-            format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张")
-        }
-        Language::English => {
-            format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots")
-        }
-    }
+    lang.select([
+        format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张"),
+        format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots"),
+    ])
 }
 
 #[cfg(test)]

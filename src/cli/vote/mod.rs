@@ -14,11 +14,10 @@ pub(super) mod session;
 use std::path::{Path, PathBuf};
 
 use chacha20::ChaCha20Rng;
-use clap::value_parser;
 use link::Link;
 use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
-use session::Slip;
+use session::{Slip, string_field};
 use yepiao_crypto::group::{Point, Scalar};
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::seed::Seed;
@@ -31,19 +30,15 @@ use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
 
-use super::ballot::{CHOICES_FORMAT, read_choices};
+use super::ballot::read_choices;
 use super::client::Client;
-use super::files::{self, NewFile};
+use super::files::NewFile;
 use super::text::Chinese as _;
 use super::{random, vault};
-use crate::cli::files::optional_path;
+use crate::cli::args::{flag, option, optional_path, path_option};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
-    let file = |name: &'static str, zh, en| {
-        let parser = value_parser!(PathBuf);
-        Arg::new(name).long(name).value_name("FILE").value_parser(parser).help(lang.pick(zh, en))
-    };
     Command::new("vote")
         .about(lang.pick("用投票通知单上的链接投票", "vote using the link on a voting slip"))
         .long_about(lang.pick(
@@ -58,79 +53,47 @@ pub(super) fn command(lang: Language) -> Command {
              If you are interrupted, run it again with the same link. You will get your receipt \
              if the ballot was accepted, or can vote if it was not.",
         ))
-        .arg(
-            Arg::new("link")
-                .value_name("LINK")
-                .required(true)
-                .help(
-                    lang.pick(
-                        "通知单上的链接；- 为标准输入",
-                        "the slip's link; - for standard input"
-                    )
-                ),
-        )
-        .arg(file(
-            "choices",
+        .arg(Arg::new("link").value_name("LINK").required(true).help(
+            lang.pick("通知单上的链接；- 为标准输入", "the slip's link; - for standard input"),
+        ))
+        .arg(path_option("choices", "FILE").help(lang.pick(
             "写有选择的文件（格式同 ballot make）；默认逐题询问",
             "file with the choices, as for ballot make (default: prompt for each question)",
-        ))
-        .arg(file("receipt", "回执写到此文件", "write the receipt here"))
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
+        )))
+        .arg(
+            path_option("receipt", "FILE")
+                .help(lang.pick("回执写到此文件", "write the receipt here")),
+        )
+        .arg(flag("json").help(lang.pick(
             "把结果输出为一行 JSON；提问仍写到标准错误",
             "print the outcome as one line of JSON; prompts go to standard error",
         )))
-        .arg(Arg::new("lost-receipt").long("lost-receipt").action(ArgAction::SetTrue).help(lang.pick(
+        .arg(flag("lost-receipt").help(lang.pick(
             "不投票，只取回用这张通知单投过的选票的回执",
             "fetch the receipt for a ballot already cast with this slip, without voting",
         )))
-        .arg(
-            Arg::new("server")
-                .long("server")
-                .value_name("URL")
-                .help(
-                    lang.pick(
-                        "连接到此地址，而不是链接里的网址",
-                        "connect here instead of to the link's address"
-                    )
-                ),
-        )
-        .arg(
-            file(
-                "key-file",
+        .arg(option("server", "URL").help(lang.pick(
+            "连接到此地址，而不是链接里的网址",
+            "connect here instead of to the link's address",
+        )))
+        .arg(path_option("key-file", "FILE").conflicts_with_all(["witness", "official"]).help(
+            lang.pick(
                 "用已通过的业主登记的 key 确认身份，不用短信（文件权限 600）",
                 "use an approved registration's key instead of SMS (file mode 600)",
-            )
-            .conflicts_with_all(["witness", "official"]),
-        )
+            ),
+        ))
+        .arg(flag("witness").help(lang.pick(
+            "由工作人员看证件确认，不用短信",
+            "have a staff member check your ID instead of using SMS",
+        )))
         .arg(
-            Arg::new("witness")
-                .long("witness")
-                .action(ArgAction::SetTrue)
-                .help(
-                    lang.pick(
-                        "由工作人员看证件确认，不用短信",
-                        "have a staff member check your ID instead of using SMS"
-                    )
-                ),
+            flag("official").conflicts_with("witness").help(
+                lang.pick("用官方实名认证，不用短信", "use a real-name service instead of SMS"),
+            ),
         )
-        .arg(
-            Arg::new("official")
-                .long("official")
-                .conflicts_with("witness")
-                .action(ArgAction::SetTrue)
-                .help(
-                    lang.pick(
-                        "用官方实名认证，不用短信",
-                        "use a real-name service instead of SMS"
-                    )
-                ),
-        )
-        .arg(
-            Arg::new("compact")
-                .long("compact")
-                .action(ArgAction::SetTrue)
-                .help(lang.pick("不附加速核验的提示", "do not send the hints that speed up verification")),
-        )
+        .arg(flag("compact").help(
+            lang.pick("不附加速核验的提示", "do not send the hints that speed up verification"),
+        ))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
@@ -158,7 +121,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
             "不是通知单上的链接：https://网址/v/表决#资格码.编号",
             "not a voting link; expected https://host/v/poll#credential.serial",
         );
-        CommandError(what.to_owned())
+        CommandError::new(what)
     })?;
 
     let key_file = matches.get_one::<PathBuf>("key-file");
@@ -213,20 +176,18 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     warn_about_struck_candidates(&polls.get(&link.poll)?, lang);
     let selections: Vec<Selection> = match matches.get_one::<PathBuf>("choices") {
         None => ask::choices(questions, lang)?,
-        Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
-            let what = lang.select(CHOICES_FORMAT);
-            CommandError(format!("{}: {what}", shown(path)))
-        })?,
+        Some(path) => read_choices(path, questions, lang)?,
     };
 
     let token = if let Some(key) = &registration_key {
-        session::present_registration(&client, &session, key.trim())?
+        let body = json!({ "session": session.secret.as_str(), "passes": [key.trim()] });
+        session::exchange(&client, "check", &body)?
     } else {
         let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
         session::verify_identity(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?
     };
 
-    let ballot = make_ballot(&poll.election, &secret, &selections, &mut rng, lang)?;
+    let ballot = make_ballot(&Sealer::new(&poll.election), &secret, &selections, &mut rng, lang)?;
     let hints = (!matches.get_flag("compact"))
         .then(|| Hints::of_ballot(&poll.election, &ballot))
         .transpose();
@@ -235,29 +196,25 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     let tracker = tracker(&ballot);
 
     let answer = cast::cast(&client, &token, &body, &tracker, lang)?;
-    let receipt = read_receipt(&answer);
+    let receipt = string_field(&answer, "receipt");
     let in_log = cast::save_and_verify_receipt(&client, &poll, &receipt, &tracker, path, lang)?;
     Ok(Outcome { status: Status::Cast, tracker, receipt, in_log })
 }
 
 /// Encrypts the choices, and signs the ballot with the credential's secret.
-fn make_ballot(
-    election: &Election,
+pub(super) fn make_ballot(
+    sealer: &Sealer<'_>,
     secret: &Scalar,
     selections: &[Selection],
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Vec<u8>, CommandError> {
     let credential = Point::generator_times(secret);
-    let sealed = Sealer::new(election).seal(&credential, selections, Seed::random(rng));
+    let sealed = sealer.seal(&credential, selections, Seed::random(rng));
     let sealed = sealed.map_err(|fault| CommandError(fault.say(lang)))?;
 
     let ballot = sealed.sign(secret, rng).and_then(|ballot| to_canonical(&ballot));
     ballot.map_err(|fault| CommandError(fault.say(lang)))
-}
-
-fn read_receipt(answer: &Value) -> String {
-    answer.get("receipt").and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
 /// Fetches the receipt of the last ballot that was cast with the slip. Casts nothing.
@@ -270,10 +227,10 @@ fn fetch_lost_receipt(
 ) -> Result<Outcome, VoteError> {
     let answer = cast::find_receipt(client, tracker)?;
     let answer = answer.ok_or_else(|| {
-        CommandError(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into())
+        CommandError::new(lang.pick("公开记录里没有这张选票", "the log has no such ballot"))
     })?;
 
-    let receipt = read_receipt(&answer);
+    let receipt = string_field(&answer, "receipt");
     let in_log = cast::save_and_verify_receipt(client, poll, &receipt, tracker, path, lang)?;
     Ok(Outcome { status: Status::AlreadyCast, tracker: tracker.to_owned(), receipt, in_log })
 }
@@ -300,13 +257,10 @@ struct Poll {
 impl Poll {
     fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, VoteError> {
         let inconsistent = || {
-            CommandError(
-                lang.pick(
-                    "服务给出的表决资料前后不符",
-                    "the service returned inconsistent data for this poll",
-                )
-                .into(),
-            )
+            CommandError::new(lang.pick(
+                "服务给出的表决资料前后不符",
+                "the service returned inconsistent data for this poll",
+            ))
         };
         let opening = client.get("opening/opening.json")?;
         let election = client.get("opening/election.json")?;

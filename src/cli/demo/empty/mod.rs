@@ -6,7 +6,7 @@ mod shortcut;
 
 use std::sync::Arc;
 
-use clap::{Arg, ArgAction, ArgMatches};
+use clap::{Arg, ArgMatches};
 use shortcut::DemoShortcut;
 use yepiao_election::language::Language;
 use yepiao_server::Keys;
@@ -16,20 +16,18 @@ use super::host::address::Address;
 use super::host::folder::Folder;
 use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
 use super::script::staff::{self, HUGUANG, STAFF};
+use crate::cli::args::flag;
+use crate::cli::files::cannot_write;
 use crate::cli::service::cors;
 use crate::cli::terminal::{print, print_error};
-use crate::cli::{CommandError, Exit, files};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn options(lang: Language) -> [Arg; 2] {
-    let empty = Arg::new("empty")
-        .long("empty")
-        .action(ArgAction::SetTrue)
-        .conflicts_with_all(["data", "until"])
-        .help(lang.pick(
-            "立即启动一个空的小区，用来试用 API；停止后不保留数据",
-            "start immediately with an empty community for trying the API; nothing is saved",
-        ));
-    [empty, cors::option(lang).requires("empty")]
+    let empty = flag("empty").conflicts_with_all(["data", "until"]).help(lang.pick(
+        "立即启动一个空的小区，用来试用 API；停止后不保留数据",
+        "start immediately with an empty community for trying the API; nothing is saved",
+    ));
+    [empty, cors::origins_arg(lang).requires("empty")]
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
@@ -39,10 +37,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         print_error(&warning);
     }
 
-    let directory = tempfile::Builder::new().prefix("yepiao-demo-").tempdir().map_err(|error| {
-        let what = lang.pick("不能写入", "cannot be written");
-        files::fault(&std::env::temp_dir(), what, &error, lang)
-    })?;
+    let directory = tempfile::Builder::new().prefix("yepiao-demo-").tempdir();
+    let directory = directory.map_err(|error| cannot_write(&std::env::temp_dir(), &error, lang))?;
     let (folder, _) = Folder::take(directory.path(), lang)?;
     folder.set_clock(EARLY_START_MS)?;
 
@@ -68,8 +64,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
     let [_, chair, ..] = &STAFF;
     let login = chair.login;
-    match lang {
-        Language::Chinese => format!(
+    lang.select([
+        format!(
             "空的演示小区已就绪。这里没有秘密，不能用于真实的表决。\n\n  \
              API={origin}/api\n\n\
              用法：docs/demo.md\n\
@@ -77,7 +73,7 @@ fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
              工作台：{origin}/desk （账号 {login}，密码 {password}）\n\n\
              按 Ctrl-C 停止，数据随即删除。\n"
         ),
-        Language::English => format!(
+        format!(
             "An empty community is ready. Nothing here is secret, so never use it for a real \
              vote.\n\n\
              \x20 API={origin}/api\n\n\
@@ -86,5 +82,5 @@ fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
              Console:    {origin}/desk ({login}, password {password})\n\n\
              Press Ctrl-C to stop and delete the data.\n"
         ),
-    }
+    ])
 }

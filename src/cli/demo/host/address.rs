@@ -6,32 +6,28 @@ use clap::{Arg, ArgMatches, value_parser};
 use yepiao_election::language::Language;
 
 use crate::cli::CommandError;
+use crate::cli::args::option;
 use crate::cli::terminal::wrap_prose;
 
 const DEFAULT_PORT: u16 = 8080;
 
 pub(crate) fn port_argument(lang: Language) -> Arg {
-    Arg::new("port").long("port").value_name("N").value_parser(value_parser!(u16)).help(
+    option("port", "N").value_parser(value_parser!(u16)).help(
         lang.pick("端口，默认 8080；0 表示任选一个", "the port (default 8080); 0 picks a free one"),
     )
 }
 
 pub(crate) fn listen_argument(lang: Language) -> Arg {
-    Arg::new("listen")
-        .long("listen")
-        .value_name("IP:PORT")
-        .value_parser(value_parser!(SocketAddr))
-        .conflicts_with("port")
-        .help(lang.pick(
+    option("listen", "IP:PORT").value_parser(value_parser!(SocketAddr)).conflicts_with("port").help(
+        lang.pick(
             "让手机也能打开：填这台电脑在局域网里的地址，如 192.168.1.20:8080。同一网络里的任何人都能操纵演示",
             "let phones join at this computer's network address, such as 192.168.1.20:8080; anyone on that network can then control the demo",
-        ))
+        ),
+    )
 }
 
 pub(crate) fn public_url_argument(lang: Language) -> Arg {
-    Arg::new("public-url")
-        .long("public-url")
-        .value_name("URL")
+    option("public-url", "URL")
         .value_parser(move |text: &str| parse_origin(text).ok_or_else(|| describe_origin(lang)))
         .help(lang.pick(
             "链接和二维码里的网址，默认和监听的地址相同",
@@ -125,15 +121,11 @@ impl Address {
 
     pub(crate) fn warning(&self, lang: Language) -> Option<String> {
         let listen = self.listen;
-        let warning = match lang {
-            Language::Chinese => format!(
-                "注意：演示在 {listen} 监听。能连上它的任何人都能操纵演示，不用密码，也能看到您填的一切。请不要填真实的个人信息。"
-            ),
-            Language::English => format!(
-                "Warning: listening on {listen}. Anyone on the network who can reach the demo \
-                 controls it without a password, and can read everything you enter."
-            ),
-        };
+        let warning = lang.select([
+            format!("注意：演示在 {listen} 监听。能连上它的任何人都能操纵演示，不用密码，也能看到您填的一切。请不要填真实的个人信息。"),
+            format!("Warning: listening on {listen}. Anyone on the network who can reach the demo \
+                 controls it without a password, and can read everything you enter."),
+        ]);
 
         self.is_shared.then(|| wrap_prose(&warning))
     }
@@ -204,7 +196,7 @@ fn find_network_address(lang: Language) -> Result<IpAddr, CommandError> {
             "没找到这台电脑在 Wi-Fi 里的地址。请先连上 Wi-Fi，或者写明地址，如 --listen 192.168.1.20:8080",
             "cannot find this computer's address on the Wi-Fi; connect to one, or give the address, as in --listen 192.168.1.20:8080",
         );
-        CommandError(advice.into())
+        CommandError::new(advice)
     })
 }
 

@@ -22,48 +22,39 @@ mod tour;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_platform as platform;
-use yepiao_server::StartFault;
 
 use self::data_folder::DataFolder;
 use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
-use crate::cli::service::describe_start_fault;
+use crate::cli::args::{flag, option, path_option};
 use crate::cli::{CommandError, Exit, version};
 
 pub(super) fn command(lang: Language) -> Command {
-    let folder = |name: &'static str| {
-        Arg::new(name).long(name).value_name("FOLDER").value_parser(value_parser!(PathBuf))
-    };
-
     Command::new("desktop")
         .about(lang.pick(
             "只在这台电脑上用，带备份菜单；和在 Windows 上双击一样",
             "run on this computer only, with a menu for backups",
         ))
-        .arg(folder("folder").help(lang.pick(
+        .arg(path_option("folder", "FOLDER").help(lang.pick(
             "数据放在哪里；不写就放在当前用户自己的文件夹里",
             "where to keep the data (default: your application data folder)",
         )))
         .arg(
-            Arg::new("port")
-                .long("port")
-                .value_name("N")
+            option("port", "N")
                 .default_value("18278")
                 .value_parser(value_parser!(u16))
                 .help(lang.pick("端口；被占用就另选一个", "the port to use if it is free")),
         )
-        .arg(folder("drives").help(lang.pick(
+        .arg(path_option("drives", "FOLDER").help(lang.pick(
             "把这里的每个子文件夹当作一个 U 盘，例如 /Volumes；Windows 上不用写",
             "the folder in which USB sticks appear, such as /Volumes; not needed on Windows",
         )))
         .arg(
-            Arg::new("no-browser")
-                .long("no-browser")
-                .action(ArgAction::SetTrue)
+            flag("no-browser")
                 .help(lang.pick("只显示网址，不打开浏览器", "print links without opening them")),
         )
 }
@@ -84,17 +75,6 @@ impl Desktop {
     }
 }
 
-/// Turns an error of the service or its database into a message for the user.
-trait Explain<T> {
-    fn explain(self, lang: Language) -> Result<T, CommandError>;
-}
-
-impl<T, E: Into<StartFault>> Explain<T> for Result<T, E> {
-    fn explain(self, lang: Language) -> Result<T, CommandError> {
-        self.map_err(|error| describe_start_fault(&error.into(), lang))
-    }
-}
-
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let dialogue = Dialogue { lang, opens_browser: !matches.get_flag("no-browser") };
 
@@ -111,7 +91,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         "If you need help, send a photo of this window to whoever set up Yepiao for you.",
     ]);
     dialogue.wait_before_closing();
-    Err(CommandError(lang.pick("业票已经退出", "Yepiao has stopped").into()))
+    Err(CommandError::new(lang.pick("业票已经退出", "Yepiao has stopped")))
 }
 
 fn open_window(
@@ -122,7 +102,7 @@ fn open_window(
     let folder = matches.get_one::<PathBuf>("folder").cloned();
     let Some(folder) = folder.or_else(platform::desktop::data_folder) else {
         let message = lang.pick("找不到当前用户的文件夹", "your home folder cannot be found");
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     };
 
     let desktop = Desktop {

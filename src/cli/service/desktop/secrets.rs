@@ -10,9 +10,10 @@ use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::keys::{self, KeyVerdict};
 use zeroize::Zeroizing;
 
+use super::Desktop;
 use super::data_folder::DataFolder;
 use super::recovery::{self, LockedSecrets};
-use super::{Desktop, Explain as _};
+use crate::cli::service::Explain as _;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::secrets::write_private;
 use crate::cli::{CommandError, files};
@@ -203,7 +204,7 @@ fn unusable(lang: Language) -> CommandError {
         "密钥文件损坏了，或者不是这份数据的",
         "the secrets file is damaged, or belongs to other data",
     );
-    CommandError(message.into())
+    CommandError::new(message)
 }
 
 /// Writes a secrets file, and keeps what it held before. Returns whether anything changed.

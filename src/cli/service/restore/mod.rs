@@ -12,7 +12,6 @@ mod words;
 
 use std::path::{Path, PathBuf};
 
-use clap::value_parser;
 use rand_core::Rng as _;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_server::BackupFolder;
@@ -24,31 +23,28 @@ use self::source::{Data, Source};
 pub(in crate::cli) use self::source::{find_newest, inspect};
 pub(super) use self::startup::check_startup;
 pub(in crate::cli) use self::words::{describe_contents, describe_undone_changes};
-use super::backup::{describe_store_error, read_clock};
-use super::{describe_start_fault, options, rotate};
+use super::backup::read_clock;
+use super::{options, rotate};
+use crate::cli::args::{flag, path_argument};
 use crate::cli::files::folder_of;
 use crate::cli::prelude::*;
 use crate::cli::random;
+use crate::cli::service::Explain as _;
 
 pub(super) fn command(lang: Language) -> Command {
-    let flag =
-        |name: &'static str| Arg::new(name).long(name).action(ArgAction::SetTrue).requires("file");
-
     options::with_database(Command::new("restore"), lang)
         .about(lang.pick("从备份恢复数据库", "restore the database from a backup"))
-        .arg(Arg::new("file").value_name("FILE").value_parser(value_parser!(PathBuf)).help(
-            lang.pick(
-                "备份文件；写文件夹就用里面最新的备份。PostgreSQL 已经用别的办法恢复的，不用写",
-                "a backup, or a folder to take the newest one from. Omit it if you have recovered \
-                 PostgreSQL in another way",
-            ),
-        ))
-        .arg(flag("replace").help(lang.pick(
+        .arg(path_argument("file", "FILE").help(lang.pick(
+            "备份文件；写文件夹就用里面最新的备份。PostgreSQL 已经用别的办法恢复的，不用写",
+            "a backup, or a folder to take the newest one from. Omit it if you have recovered \
+             PostgreSQL in another way",
+        )))
+        .arg(flag("replace").requires("file").help(lang.pick(
             "数据库里已经有资料也恢复；原来的会另存一份",
             "replace a database that has data, after saving a copy of it",
         )))
         .arg(
-            flag("dry-run").help(
+            flag("dry-run").requires("file").help(
                 lang.pick("只显示备份里有什么，不恢复", "only show what the backup contains"),
             ),
         )
@@ -120,8 +116,7 @@ fn restore_from(
     request: &Request<'_>,
     lang: Language,
 ) -> Result<Restored, CommandError> {
-    let refuse =
-        |message| CommandError(format!("{}: {}", shown(&source.name), lang.select(message)));
+    let refuse = |message| CommandError::at(&source.name, lang.select(message));
     let sqlite_path = store::sqlite_path(request.url).map(Path::new);
     let mut engine: Box<dyn Engine + '_> = match (&source.data, sqlite_path) {
         (Data::Sqlite(copy), Some(path)) => Box::new(sqlite::Sqlite::new(path, copy, lang)),
@@ -194,10 +189,9 @@ pub(super) fn check_complete(
     connection: &mut Connection,
     lang: Language,
 ) -> Result<(), CommandError> {
-    match restoring::find_partial_restore(connection) {
-        Ok(None) => Ok(()),
-        Ok(Some(message)) => Err(CommandError(lang.select(message))),
-        Err(error) => Err(describe_store_error(error, lang)),
+    match restoring::find_partial_restore(connection).explain(lang)? {
+        None => Ok(()),
+        Some(message) => Err(CommandError(lang.select(message))),
     }
 }
 
@@ -205,16 +199,15 @@ pub(super) fn check_complete(
 fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, CommandError> {
     if store::sqlite_path(options::database(matches)).is_some() {
         let message = lang.pick("少了备份文件", "specify the backup file to restore");
-        return Err(CommandError(message.into()));
+        return Err(CommandError::new(message));
     }
 
     let mut connection = options::connect(matches, lang)?;
     check_complete(&mut connection, lang)?;
-    store::migrate(&mut connection).map_err(|fault| describe_start_fault(&fault.into(), lang))?;
+    store::migrate(&mut connection).explain(lang)?;
 
     let mark = create_mark("pg_restore", lang)?;
-    let since = store::write(&mut connection, |connection| mark.save(connection))
-        .map_err(|error| describe_store_error(error, lang))?;
+    let since = store::write(&mut connection, |connection| mark.save(connection)).explain(lang)?;
 
     Ok(Restored { replaced: None, newer_contents: None, since, is_repeat: false })
 }
