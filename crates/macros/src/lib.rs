@@ -1,6 +1,7 @@
 //! The attributes that declare a route and its types. They apply the API's conventions, so that no
 //! handler has to repeat them.
 
+mod convert;
 mod route;
 mod types;
 
@@ -41,10 +42,29 @@ pub fn response(schema: TokenStream, item: TokenStream) -> TokenStream {
     types::expand_response(&schema.into(), parse_macro_input!(item)).into()
 }
 
+/// Implements `From` for a response, as in `#[convert(from = Hold)]`, or for the input that a
+/// request becomes, as in `#[convert(into = PlanInput)]`. It goes above the other attributes.
+///
+/// Each field is converted with `Into`, also inside an `Option` or a `Vec`. If it has another name
+/// in the other type, give that name with `#[maps_to(placed_at)]`. A response can also name a
+/// nested field, as in `#[maps_to(row.id)]`.
+#[proc_macro_attribute]
+pub fn convert(conversion: TokenStream, item: TokenStream) -> TokenStream {
+    let expanded = convert::expand(&parse_macro_input!(conversion), parse_macro_input!(item));
+    expanded.unwrap_or_else(Error::into_compile_error).into()
+}
+
 /// Declares the parameters in a route's path.
 #[proc_macro_attribute]
 pub fn path_params(_: TokenStream, item: TokenStream) -> TokenStream {
     types::expand_path_params(parse_macro_input!(item)).into()
+}
+
+/// Adds the parameters `cursor` and `limit` to a query, and a method `page` that returns them. It
+/// goes above `#[query_params]`.
+#[proc_macro_attribute]
+pub fn paged(_: TokenStream, item: TokenStream) -> TokenStream {
+    types::expand_paged(parse_macro_input!(item)).into()
 }
 
 /// Declares the parameters in a route's query.

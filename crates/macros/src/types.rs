@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 use quote::quote;
-use syn::{Attribute, Field, ItemStruct, Type, parse_quote};
+use syn::{Attribute, Field, Fields, FieldsNamed, ItemStruct, Type, parse_quote};
 
 pub(crate) fn expand_request(schema: &TokenStream, mut item: ItemStruct) -> TokenStream {
     describe_ids(&mut item, &parse_quote!(#[schema(value_type = String)]));
@@ -46,6 +46,31 @@ pub(crate) fn expand_query_params(mut item: ItemStruct) -> TokenStream {
         #[derive(::serde::Deserialize, ::utoipa::IntoParams)]
         #[into_params(parameter_in = Query)]
         #item
+    }
+}
+
+pub(crate) fn expand_paged(mut item: ItemStruct) -> TokenStream {
+    let page_fields: FieldsNamed = parse_quote!({
+        /// The `next` value from the previous page. Omit it for the first page.
+        #[param(max_length = 4000)]
+        cursor: Option<String>,
+        /// Maximum number of items on the page: 1 to 200, by default 50.
+        #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+        limit: Option<String>,
+    });
+    if let Fields::Named(fields) = &mut item.fields {
+        fields.named.extend(page_fields.named);
+    }
+
+    let name = &item.ident;
+    quote! {
+        #item
+
+        impl #name {
+            fn page(&self) -> PageQuery {
+                PageQuery::new(self.cursor.clone(), self.limit.clone())
+            }
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 pub use serde::{Deserialize, Serialize};
 pub use utoipa::ToSchema;
 pub use yepiao_flows::{Context, Error, Permission, Refusal};
-pub use yepiao_macros::{path_params, query_params, request, response, route};
+pub use yepiao_macros::{convert, paged, path_params, query_params, request, response, route};
 pub use yepiao_store::ids::*;
 pub use zeroize::Zeroizing;
 

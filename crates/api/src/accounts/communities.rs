@@ -11,6 +11,7 @@ use yepiao_server::prelude::*;
 use yepiao_store::accounts::community;
 
 /// Query parameters for listing communities.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct CommunitiesQuery {
@@ -20,15 +21,10 @@ struct CommunitiesQuery {
     /// Returns only the communities of the subdistrict office with this id.
     #[param(value_type = Option<String>, max_length = 100)]
     office: Option<OfficeId>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// A community's data.
+#[convert(into = communities::CommunityInput)]
 #[request(as = CommunityInput)]
 pub(crate) struct CommunityBody {
     /// The name by which the community is commonly known.
@@ -56,6 +52,7 @@ pub(crate) struct CommunityBody {
     unsupported_place: Option<Option<UnsupportedPlace>>,
     /// Send `true` once somebody has read what the place allows. This ends the `check_place` task.
     #[serde(default)]
+    #[maps_to(is_place_checked)]
     place_checked: bool,
 }
 
@@ -103,29 +100,6 @@ impl From<community::Community> for Community {
     }
 }
 
-impl From<CommunityBody> for communities::CommunityInput {
-    fn from(body: CommunityBody) -> Self {
-        let CommunityBody {
-            name,
-            address,
-            rules,
-            time_zone,
-            group_formed_on,
-            unsupported_place,
-            place_checked: is_place_checked,
-        } = body;
-        Self {
-            name,
-            address,
-            rules,
-            time_zone,
-            group_formed_on,
-            unsupported_place,
-            is_place_checked,
-        }
-    }
-}
-
 fn community_reply(
     status: u16,
     row: community::Community,
@@ -165,7 +139,7 @@ fn list_communities(
     query: QueryParams<CommunitiesQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let page = query.page();
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 

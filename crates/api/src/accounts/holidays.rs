@@ -3,6 +3,7 @@
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::community_rules::holidays::{self, DaysOff, KnownYears, YearDays};
 use yepiao_server::prelude::*;
+use yepiao_server::views::agenda::convert_all;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "system", {
@@ -40,6 +41,8 @@ struct HolidayYear {
 }
 
 /// A holiday of up to 14 consecutive days. The New Year holiday may begin in December.
+#[convert(into = DaysOff)]
+#[convert(from = DaysOff)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct HolidayDays {
@@ -62,11 +65,7 @@ fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
         let KnownYears { missing, is_due, entered } = holidays::load_known_years(ctx)?;
 
         let to_view = |(year, YearDays { holidays, working_weekends }): (i16, YearDays)| {
-            let holidays = holidays
-                .into_iter()
-                .map(|DaysOff { name, from, to }| HolidayDays { name, from, to })
-                .collect();
-            HolidayYear { year, holidays, working_weekends }
+            HolidayYear { year, holidays: convert_all(holidays), working_weekends }
         };
 
         reply::json(
@@ -88,18 +87,10 @@ fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
 #[responds(204, "Entered")]
 fn enter_holidays(call: StaffCall<Caller>, body: Body<HolidayYear>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
-        let HolidayYear { year, holidays: days_off, working_weekends } = body.read()?;
-        let days_off = days_off
-            .into_iter()
-            .map(|HolidayDays { name, from, to }| DaysOff { name, from, to })
-            .collect();
+        let HolidayYear { year, holidays, working_weekends } = body.read()?;
+        let days = YearDays { holidays: convert_all(holidays), working_weekends };
 
-        holidays::enter_year(
-            ctx,
-            caller,
-            year,
-            &YearDays { holidays: days_off, working_weekends },
-        )?;
+        holidays::enter_year(ctx, caller, year, &days)?;
         Ok(reply::no_content())
     })
 }

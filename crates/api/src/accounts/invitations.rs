@@ -52,6 +52,7 @@ pub(crate) struct LinkBody {
 }
 
 /// The details of a one-time link.
+#[convert(from = join::LinkDetails)]
 #[response(as = LinkLookedAt)]
 struct LinkDetails {
     /// The state of the link. The link can be used only if this is `good`.
@@ -59,13 +60,16 @@ struct LinkDetails {
     /// The role that the link grants. Missing if the link resets a password.
     role: Option<Grant>,
     /// The community in which the link grants the role.
+    #[maps_to(community)]
     community_name: Option<String>,
     /// The subdistrict office or district whose staff the link's holder joins.
+    #[maps_to(office)]
     office_name: Option<String>,
     /// The login of the account whose password the link resets.
     login: Option<String>,
     /// The link's creator, who can issue a new one. Missing if the operator created the link on the
     /// server.
+    #[maps_to(invited_by)]
     made_by: Option<String>,
     /// The invited person's name, if the link's creator entered one. Clients should suggest it for
     /// the new account.
@@ -157,20 +161,7 @@ async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
     call.query_anonymous(move |ctx| {
-        let link = join::get_details(ctx, &secret)?;
-        let details = LinkDetails {
-            state: link.state,
-            role: link.role,
-            community_name: link.community,
-            office_name: link.office,
-            login: link.login,
-            made_by: link.invited_by,
-            name: link.name,
-            expires_at: to_rfc3339(link.expires_at),
-            needs_code: link.needs_code,
-            has_committee: link.has_committee,
-        };
-        reply::json(200, &details)
+        reply::json(200, &LinkDetails::from(join::get_details(ctx, &secret)?))
     })
     .await
 }

@@ -56,9 +56,11 @@ struct OfficeUpdate {
 }
 
 /// An office staff account.
+#[convert(from = OfficeAccount)]
 #[response]
 struct OfficeStaffMember {
     /// The account's id.
+    #[maps_to(id)]
     account: String,
     login: String,
     name: String,
@@ -182,12 +184,10 @@ fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = offices::staff_page(ctx, access, &after, limit)?;
-        let to_view = |OfficeAccount { id, login, name }| OfficeStaffMember {
-            account: id.into(),
-            login,
-            name,
-        };
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_view))
+        reply::json(
+            200,
+            &Page::new(rows, limit, |row| [row.id.to_string()], OfficeStaffMember::from),
+        )
     })
 }
 

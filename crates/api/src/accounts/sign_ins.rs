@@ -3,12 +3,13 @@
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::session;
-use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, Origin, SignInEvent};
+use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, SignInEvent};
 use yepiao_flows::base::fields;
 use yepiao_server::SearchQuery;
 use yepiao_server::prelude::*;
 
 /// An entry in the sign-in log.
+#[convert(from = LoggedSignIn)]
 #[response]
 struct SignInEntry {
     id: String,
@@ -20,26 +21,14 @@ struct SignInEntry {
     /// The login name. Missing if it did not match any account.
     login: Option<String>,
     /// The network address.
+    #[maps_to(origin.address)]
     address: Option<String>,
     /// The beginning of the client's `User-Agent`.
+    #[maps_to(origin.client)]
     client: Option<String>,
     /// Whether this sign-in started the caller's current session.
+    #[maps_to(is_current)]
     current: bool,
-}
-
-impl From<LoggedSignIn> for SignInEntry {
-    fn from(
-        LoggedSignIn {
-            id,
-            at,
-            event,
-            login,
-            origin: Origin { address, client },
-            is_current
-        }: LoggedSignIn,
-    ) -> Self {
-        Self { id, at: to_rfc3339(at), event, login, address, client, current: is_current }
-    }
 }
 
 pub(crate) fn routes(router: &mut Router) {

@@ -5,6 +5,7 @@ use yepiao_server::Callers;
 use yepiao_server::prelude::*;
 
 /// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
+#[convert(from = warnings::Warnings)]
 #[response]
 struct AccountWarnings {
     /// Staff other than the caller who viewed phone numbers 30 times within 24 hours during the
@@ -15,6 +16,7 @@ struct AccountWarnings {
 }
 
 /// A staff member who viewed an unusual amount of personal data.
+#[convert(from = warnings::ManyLooks)]
 #[response]
 struct ManyLooks {
     name: String,
@@ -37,18 +39,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(200, "The accounts", AccountWarnings)]
 fn show_account_warnings(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;
-        let to_view = |looks: warnings::ManyLooks| ManyLooks {
-            name: looks.name,
-            count: looks.count,
-            began_at: to_rfc3339(looks.began_at),
-        };
-        reply::json(
-            200,
-            &AccountWarnings {
-                many_looks: many_looks.into_iter().map(to_view).collect(),
-                outlived,
-            },
-        )
+        reply::json(200, &AccountWarnings::from(warnings::load(ctx, access)?))
     })
 }

@@ -8,7 +8,6 @@ use yepiao_flows::owners::{pass, rolls};
 use yepiao_flows::upkeep::home::{self, Home};
 use yepiao_flows::voting::balloting::casting::own_ballots::BallotNote;
 use yepiao_server::prelude::*;
-use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::claims::OwnClaim;
 use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::nominations::OwnNominationRow;
@@ -18,6 +17,7 @@ use yepiao_server::views::rolls::Address;
 
 /// An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
 /// or have signed or opened a petition.
+#[convert(from = Home)]
 #[response]
 struct OwnerHome {
     /// The owner's masked number. Missing if the roll has none.
@@ -47,25 +47,6 @@ struct OwnerHome {
     nominations: Vec<OwnNominationRow>,
 }
 
-impl From<Home> for OwnerHome {
-    fn from(home: Home) -> Self {
-        Self {
-            phone: home.phone,
-            phone_changed_at: home.phone_changed_at.map(to_rfc3339),
-            units: convert_all(home.units),
-            polls: home.polls.into_iter().map(String::from).collect(),
-            ballot_notes: convert_all(home.ballot_notes),
-            lists: convert_all(home.lists),
-            issues: convert_all(home.issues),
-            objections: convert_all(home.objections),
-            requests: convert_all(home.requests),
-            checks: convert_all(home.checks),
-            claims: convert_all(home.claims),
-            nominations: convert_all(home.nominations),
-        }
-    }
-}
-
 /// Tells an owner that staff voided or replaced a ballot in their name.
 #[response]
 struct HomeBallotNote {
@@ -84,6 +65,7 @@ impl From<BallotNote> for HomeBallotNote {
 }
 
 /// One of an owner's units.
+#[convert(from = home::HomeUnit)]
 #[response]
 struct HomeUnit {
     address: Address,
@@ -94,49 +76,36 @@ struct HomeUnit {
     co_owners: Vec<String>,
 }
 
-impl From<home::HomeUnit> for HomeUnit {
-    fn from(home::HomeUnit { address, purpose, area, co_owners }: home::HomeUnit) -> Self {
-        Self { address: address.into(), purpose, area, co_owners }
-    }
-}
-
 /// A list and the owner's response to it.
+#[convert(from = home::HomeList)]
 #[response]
 struct HomeList {
+    #[maps_to(list.row.id)]
     id: String,
+    #[maps_to(list.content.title)]
     title: String,
+    #[maps_to(list.row.purpose)]
     purpose: Purpose,
     /// Whether the list is open for responses.
     takes_lines: bool,
     /// Whether the flats have co-owners, who may have given the response.
+    #[maps_to(is_shared)]
     shared: bool,
     response: Option<HomeResponse>,
 }
 
-impl From<home::HomeList> for HomeList {
-    fn from(home::HomeList { list, takes_lines, is_shared, response }: home::HomeList) -> Self {
-        let id = list.row.id;
-        let title = list.content.title;
-        let purpose = list.row.purpose;
-        Self {
-            id: id.into(),
-            title,
-            purpose,
-            takes_lines,
-            shared: is_shared,
-            response: response.map(HomeResponse::from),
-        }
-    }
-}
-
 /// A summary of the latest response for an owner's flats.
+#[convert(from = home::HomeResponse)]
 #[response]
 struct HomeResponse {
     at: Rfc3339,
     /// Whether staff entered it.
+    #[maps_to(is_entered)]
     entered: bool,
+    #[maps_to(is_withdrawn)]
     withdrawn: bool,
     /// Whether the response does not count because the owner was removed from the list's roll.
+    #[maps_to(is_left_out)]
     left_out: bool,
     /// Whether a receipt is available from the list's `…/own` endpoint.
     has_receipt: bool,
@@ -145,22 +114,8 @@ struct HomeResponse {
     /// The number of comments on a draft.
     comments: usize,
     /// How many of these comments have an answer.
+    #[maps_to(answered_comments)]
     answered: usize,
-}
-
-impl From<home::HomeResponse> for HomeResponse {
-    fn from(response: home::HomeResponse) -> Self {
-        Self {
-            at: to_rfc3339(response.at),
-            entered: response.is_entered,
-            withdrawn: response.is_withdrawn,
-            left_out: response.is_left_out,
-            has_receipt: response.has_receipt,
-            chosen: response.chosen,
-            comments: response.comments,
-            answered: response.answered_comments,
-        }
-    }
 }
 
 pub(crate) fn routes(router: &mut Router) {

@@ -74,20 +74,16 @@ impl From<ScheduledErasure> for UpcomingErasure {
 }
 
 /// A legal hold: nothing is erased while a dispute is open.
+#[convert(from = Hold)]
 #[response]
 struct ErasureHold {
     #[schema(value_type = String)]
     reason: Zeroizing<String>,
+    #[maps_to(placed_at)]
     since: Rfc3339,
     /// Whether a supervisor placed the hold or took it over. Only a supervisor can then change or
     /// lift it.
     by_supervisor: bool,
-}
-
-impl From<Hold> for ErasureHold {
-    fn from(Hold { reason, placed_at, by_supervisor }: Hold) -> Self {
-        Self { reason, since: to_rfc3339(placed_at), by_supervisor }
-    }
 }
 
 /// The reason for putting erasure on hold.

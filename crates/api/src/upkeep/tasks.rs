@@ -98,17 +98,20 @@ struct RunningTurnout {
 }
 
 /// A consultation that is under way.
+#[convert(from = tasks::RunningList)]
 #[response]
 struct RunningList {
     id: String,
     title: String,
     /// The list's `purpose`.
+    #[maps_to(purpose)]
     kind: Purpose,
     /// A one-line summary of the response count and the deadline.
     note: BilingualText,
 }
 
 /// An upcoming committee meeting.
+#[convert(from = tasks::RunningMeeting)]
 #[response]
 struct RunningMeeting {
     id: String,
@@ -169,18 +172,6 @@ impl From<tasks::CommunityTasks> for CommunityTasks {
             voting_years
         }: tasks::CommunityTasks,
     ) -> Self {
-        let to_meeting = |tasks::RunningMeeting { id, title, tag, note }| RunningMeeting {
-            id: id.into(),
-            title,
-            tag: tag.into(),
-            note,
-        };
-        let to_list = |list: tasks::RunningList| RunningList {
-            id: list.id.into(),
-            title: list.title,
-            kind: list.purpose,
-            note: list.note.into(),
-        };
         let to_done = |done: tasks::DoneTask| DoneTask {
             kind: done.duty.as_str(),
             subject: done.subject,
@@ -192,8 +183,8 @@ impl From<tasks::CommunityTasks> for CommunityTasks {
             today: today.to_string(),
             tasks: tasks.into_iter().map(|task| CommunityTask::new(task, today)).collect(),
             polls: polls.into_iter().map(RunningPoll::from).collect(),
-            lists: lists.into_iter().map(to_list).collect(),
-            meetings: meetings.into_iter().map(to_meeting).collect(),
+            lists: lists.into_iter().map(RunningList::from).collect(),
+            meetings: meetings.into_iter().map(RunningMeeting::from).collect(),
             done: done.into_iter().map(to_done).collect(),
             voting_years: voting_years.map(|(election, other)| VotingYears { election, other }),
             // Omit the term's number, because the community may have had earlier committees that

@@ -55,6 +55,7 @@ struct ServiceUsage {
 }
 
 /// Today's message count for one quota category.
+#[convert(from = ShareUse)]
 #[response]
 struct ShareUsage {
     share: Share,
@@ -64,6 +65,7 @@ struct ShareUsage {
 }
 
 /// Resource usage for a community and its rehearsal, excluding petition messages.
+#[convert(from = CommunityUsage)]
 #[response]
 struct CommunityUsageView {
     /// The community's id.
@@ -74,7 +76,9 @@ struct CommunityUsageView {
     /// The community's daily limit.
     sms_per_day: i64,
     /// The size of its files, photos and open imports.
+    #[maps_to(storage.used_bytes)]
     stored_bytes: i64,
+    #[maps_to(storage.quota_bytes)]
     quota_bytes: i64,
     /// The limits that were set for this community alone.
     own_limits: Vec<LimitName>,
@@ -109,27 +113,7 @@ impl UsageRow {
     }
 
     fn into_view(self) -> Option<CommunityUsageView> {
-        let CommunityUsage {
-            id,
-            name,
-            sent_in_month,
-            sent_today,
-            sms_per_day,
-            storage,
-            own_limits,
-        } = self.community?;
-        let stored_bytes = storage.used_bytes;
-        let quota_bytes = storage.quota_bytes;
-        Some(CommunityUsageView {
-            id: id.into(),
-            name,
-            sent_in_month,
-            sent_today,
-            sms_per_day,
-            stored_bytes,
-            quota_bytes,
-            own_limits,
-        })
+        self.community.map(Into::into)
     }
 }
 
@@ -201,10 +185,7 @@ fn show_usage(call: StaffCall<Caller>, query: QueryParams<MonthQuery>) -> Pendin
         let view = ServiceUsage {
             month: month.to_string(),
             sent_in_month,
-            today: today
-                .into_iter()
-                .map(|ShareUse { share, sent, limit }| ShareUsage { share, sent, limit })
-                .collect(),
+            today: today.into_iter().map(ShareUsage::from).collect(),
             sms_per_day: limits.sms_per_day,
             sms_per_estate: limits.sms_per_estate,
             estate_mib: limits.estate_mib,

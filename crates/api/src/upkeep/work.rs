@@ -12,6 +12,7 @@ use yepiao_flows::upkeep::tasks::backlogs::{
     self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
 use yepiao_server::prelude::*;
+use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::plan::{PlanStage, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
@@ -149,6 +150,7 @@ struct OpeningBlocker {
 }
 
 /// A pending task.
+#[convert(from = Backlog)]
 #[response]
 struct Task {
     /// The kind of task. More kinds may be added later.
@@ -156,74 +158,46 @@ struct Task {
     /// The number of pending items.
     count: i64,
     /// When the oldest pending item was created.
+    #[maps_to(oldest_at)]
     oldest: Option<Rfc3339>,
     /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
     /// them. Missing for other kinds.
     due: Option<Rfc3339>,
 }
 
-fn to_task_views(tasks: Vec<Backlog>) -> Vec<Task> {
-    let to_view = |task: Backlog| Task {
-        kind: task.kind,
-        count: task.count,
-        oldest: task.oldest_at.map(to_rfc3339),
-        due: task.due.map(to_rfc3339),
-    };
-    tasks.into_iter().map(to_view).collect()
-}
-
 impl From<PollBacklogs> for PollWork {
     fn from(counted: PollBacklogs) -> Self {
         let PollBacklogs { poll, until, opening_blockers: blockers, tasks, .. } = counted;
-        let title = poll.title_with_scope();
-        let state = poll.phase();
-        let until = until.map(to_rfc3339);
         let blockers = blockers.into_iter().map(|refusal| describe_blocker(&poll, refusal));
-        let blockers = blockers.map(|(code, words)| OpeningBlocker { code, words }).collect();
-        let decided_nothing = poll.has_decided_nothing();
-        let ballot = poll.has_signed_ballots().then_some(BallotKind::Signed);
-
         Self {
+            title: poll.title_with_scope(),
+            state: poll.phase(),
+            decided_nothing: poll.has_decided_nothing(),
+            ballot: poll.has_signed_ballots().then_some(BallotKind::Signed),
+            until: until.map(to_rfc3339),
+            opening_lacks: blockers.map(|(code, words)| OpeningBlocker { code, words }).collect(),
+            tasks: convert_all(tasks),
             poll: poll.row.id.into(),
-            title,
-            state,
-            decided_nothing,
-            ballot,
-            until,
-            opening_lacks: blockers,
-            tasks: to_task_views(tasks),
         }
     }
 }
 
 impl From<CommunityBacklogs> for CommunityWork {
     fn from(summary: CommunityBacklogs) -> Self {
-        let CommunityBacklogs {
-            community,
-            group_deadline,
-            plan,
-            roles,
-            is_office_staff,
-            titles,
-            tasks,
-            duties,
-            polls,
-        } = summary;
-
         Self {
-            community: community.id.into(),
-            name: community.name,
-            group_until: group_deadline.map(|day| day.to_string()),
-            plan: PlanStage::list(&plan),
-            rehearsal_of: community.rehearsal_of.map(String::from),
-            rehearsal_until: community.wipe_at.map(to_rfc3339),
-            roles,
-            office_staff: is_office_staff,
-            has_committee: titles.has_committee,
-            seat: titles.seat,
-            tasks: to_task_views(tasks),
-            duties: duties.into_iter().map(OpenDuty::from).collect(),
-            polls: polls.into_iter().map(PollWork::from).collect(),
+            community: summary.community.id.into(),
+            name: summary.community.name,
+            group_until: summary.group_deadline.map(|day| day.to_string()),
+            plan: PlanStage::list(&summary.plan),
+            rehearsal_of: summary.community.rehearsal_of.map(String::from),
+            rehearsal_until: summary.community.wipe_at.map(to_rfc3339),
+            roles: summary.roles,
+            office_staff: summary.is_office_staff,
+            has_committee: summary.titles.has_committee,
+            seat: summary.titles.seat,
+            tasks: convert_all(summary.tasks),
+            duties: convert_all(summary.duties),
+            polls: convert_all(summary.polls),
         }
     }
 }

@@ -137,6 +137,12 @@ pub const fn to_rfc3339(time: Timestamp) -> Rfc3339 {
     Rfc3339(time)
 }
 
+impl From<Timestamp> for Rfc3339 {
+    fn from(time: Timestamp) -> Self {
+        Self(time)
+    }
+}
+
 impl fmt::Display for Rfc3339 {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.to_jiff().map_or(Ok(()), |time| time.fmt(formatter))

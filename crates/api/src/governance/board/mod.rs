@@ -81,6 +81,7 @@ struct NewBoardEntry {
 }
 
 /// A change to a poll that a board entry announces.
+#[convert(into = PollNews)]
 #[request]
 struct NewPollNews {
     /// The poll's id.
@@ -89,13 +90,8 @@ struct NewPollNews {
     change: PollChange,
 }
 
-impl From<NewPollNews> for PollNews {
-    fn from(NewPollNews { poll, change }: NewPollNews) -> Self {
-        Self { poll, change }
-    }
-}
-
 /// The final cost of a project that the owners approved.
+#[convert(into = FinalCost)]
 #[request(as = NewFinalSum)]
 struct NewFinalCost {
     /// The id of the poll that approved the project. Its result must be final.
@@ -107,6 +103,7 @@ struct NewFinalCost {
     /// Set to true to post a cost above the approved amount. The entry and its cost shares then
     /// show the excess.
     #[serde(default)]
+    #[maps_to(may_exceed_vote)]
     above_vote: bool,
 }
 
@@ -124,9 +121,7 @@ impl NewBoardEntry {
             annexes: convert_all(self.annexes),
             corrects: self.corrects,
             accounts: self.accounts.map(Into::into),
-            final_sum: self.final_sum.map(|NewFinalCost { poll, item, amount, above_vote }| {
-                FinalCost { poll, item, amount, may_exceed_vote: above_vote }
-            }),
+            final_sum: self.final_sum.map(Into::into),
             poll_news: self.poll_news.map(convert_all),
             ..defaults
         })

@@ -44,6 +44,7 @@ struct EntryAnnexPath {
 }
 
 /// A community in the public list of communities.
+#[convert(from = Community)]
 #[response]
 struct CommunityInList {
     id: String,
@@ -74,22 +75,14 @@ struct PublicCommunity {
 
 /// The period between a backup and its restore. List responses, signatures, withdrawals, issues and
 /// board entries from this period may be lost.
+#[convert(from = lost_periods::LostPeriod)]
 #[response]
 struct LostPeriod {
     from: Rfc3339,
     until: Rfc3339,
     /// Whether it ended within the last 30 days.
+    #[maps_to(is_recent)]
     recent: bool,
-}
-
-impl From<lost_periods::LostPeriod> for LostPeriod {
-    fn from(period: lost_periods::LostPeriod) -> Self {
-        Self {
-            from: to_rfc3339(period.from),
-            until: to_rfc3339(period.until),
-            recent: period.is_recent,
-        }
-    }
 }
 
 /// A public poll of a community.
@@ -134,10 +127,8 @@ fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswe
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 
-        let to_view =
-            |Community { id, name, address, .. }| CommunityInList { id: id.into(), name, address };
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
-        let page = Page::new(rows, limit, |community| [community.id.to_string()], to_view);
+        let page = Page::new(rows, limit, |row| [row.id.to_string()], CommunityInList::from);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }

@@ -25,18 +25,13 @@ pub(super) struct EntryPath {
 }
 
 /// Query parameters for listing the notice board.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardQuery {
     /// Only entries of this kind. The notices of polls count as `notice`, and their results also as
     /// `decision`.
     kind: Option<String>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 impl BoardQuery {
@@ -45,7 +40,7 @@ impl BoardQuery {
         ctx: &mut Context<'_>,
         community: &CommunityId,
     ) -> Result<Page<BoardFeedItem>> {
-        let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
+        let page = self.page();
         let limit = page.fetch_limit()?;
         let [at, tie_breaker] = page.after_key()?;
         let kind = self
@@ -111,18 +106,7 @@ pub(super) struct BoardFeedItem {
 
 impl From<FeedItem> for BoardFeedItem {
     fn from(item: FeedItem) -> Self {
-        let FeedItem {
-            key: (at, _),
-            kind,
-            title,
-            poll_title,
-            is_poll_result,
-            is_corrected,
-            is_above_vote,
-            relayed_by,
-            signer,
-            source,
-        } = item;
+        let source = item.source;
 
         let origin = if let FeedSource::Entry(row) = &source { Some(row.origin) } else { None };
         let typed_result = matches!(&source, FeedSource::Entry(row) if row.resembles_result());
@@ -131,25 +115,23 @@ impl From<FeedItem> for BoardFeedItem {
             FeedSource::Entry(row) => (Some(row.id), None, row.state, row.digest),
             FeedSource::Notice { digest, poll } => (None, poll, EntryState::Posted, digest),
         };
-        let posted_at = to_rfc3339(at);
-
         Self {
             id: id.map(String::from),
             poll: poll.map(String::from),
-            kind,
+            kind: item.kind,
             state,
-            title,
-            poll_title,
-            poll_result: is_poll_result,
-            above_vote: is_above_vote,
+            title: item.title,
+            poll_title: item.poll_title,
+            poll_result: item.is_poll_result,
+            above_vote: item.is_above_vote,
             digest,
-            posted_at,
-            corrected: is_corrected,
+            posted_at: to_rfc3339(item.key.0),
+            corrected: item.is_corrected,
             correction,
             origin,
-            relayed_by,
+            relayed_by: item.relayed_by,
             typed_result,
-            signer,
+            signer: item.signer,
         }
     }
 }
@@ -192,6 +174,8 @@ impl BoardPeriod {
 
 /// The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` +
 /// `income` − `spent` = `closing`.
+#[convert(into = Accounts)]
+#[convert(from = Accounts)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardAccounts {
@@ -201,18 +185,6 @@ pub(super) struct BoardAccounts {
     spent: u64,
     /// The closing balance, which is negative for a deficit.
     closing: i64,
-}
-
-impl From<Accounts> for BoardAccounts {
-    fn from(Accounts { opening, income, spent, closing }: Accounts) -> Self {
-        Self { opening, income, spent, closing }
-    }
-}
-
-impl From<BoardAccounts> for Accounts {
-    fn from(BoardAccounts { opening, income, spent, closing }: BoardAccounts) -> Self {
-        Self { opening, income, spent, closing }
-    }
 }
 
 /// The financial accounts of the latest period.
@@ -251,6 +223,7 @@ impl LastAccounts {
 }
 
 /// The final cost of a project that the owners approved. Amounts are in fen (0.01 yuan).
+#[convert(from = Settlement)]
 #[response]
 struct BoardSettlement {
     poll: String,
@@ -260,12 +233,6 @@ struct BoardSettlement {
     name: String,
     voted_sum: u64,
     final_sum: u64,
-}
-
-impl From<Settlement> for BoardSettlement {
-    fn from(Settlement { poll, item, name, voted_sum, final_sum }: Settlement) -> Self {
-        Self { poll, item, name, voted_sum, final_sum }
-    }
 }
 
 /// The content of a board entry.

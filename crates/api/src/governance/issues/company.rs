@@ -12,9 +12,11 @@ struct CompanyAccountPath {
 }
 
 /// An account of an employee of the property company.
+#[convert(from = CompanyAccount)]
 #[response]
 struct CompanyStaffMember {
     /// The account's id.
+    #[maps_to(id)]
     account: String,
     login: String,
     name: String,
@@ -37,12 +39,10 @@ fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingA
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = company::list_accounts(ctx, access, &after, limit)?;
-        let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember {
-            account: id.into(),
-            login,
-            name,
-        };
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_item))
+        reply::json(
+            200,
+            &Page::new(rows, limit, |row| [row.id.to_string()], CompanyStaffMember::from),
+        )
     })
 }
 

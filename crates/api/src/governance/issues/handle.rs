@@ -28,6 +28,7 @@ struct IssuePhotoPath {
 }
 
 /// Query parameters of the list of issues.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct IssueQuery {
@@ -37,12 +38,6 @@ struct IssueQuery {
     /// `true` lists only closed issues. `false` lists the others, and for staff also those with a
     /// reply that awaits approval.
     closed: Option<bool>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// An issue as the staff and the property company see it.
@@ -166,7 +161,7 @@ fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> 
             links::check_list_exists(ctx, access.community(), list)?;
         }
 
-        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let page = query.page();
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
         let (rows, count) = issues::list_staff_page(

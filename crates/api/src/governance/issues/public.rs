@@ -17,6 +17,7 @@ use crate::governance::issues::{
 };
 
 /// Query parameters of the public list of issues.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct PublicIssueQuery {
@@ -24,12 +25,6 @@ struct PublicIssueQuery {
     /// issues are returned.
     #[param(value_type = Option<String>)]
     list: Option<NamedListId>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// A new issue. The text and the personal details are not published. Without an owner's pass,
@@ -106,7 +101,7 @@ fn list_public_issues(
             links::check_list_is_public(ctx, &community, list)?;
         }
 
-        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let page = query.page();
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
         let rows = issues::list_public_page(

@@ -24,9 +24,11 @@ pub(super) struct ListComment {
 }
 
 /// The public answer to a comment.
+#[convert(from = comments::CommentAnswer)]
 #[response]
 struct ListCommentAnswer {
     /// Whether the comment was adopted (采纳).
+    #[maps_to(is_adopted)]
     adopted: bool,
     reason: Option<String>,
     /// The published text of the comment.
@@ -37,15 +39,12 @@ struct ListCommentAnswer {
 
 impl From<Comment> for ListComment {
     fn from(Comment { row, text, answer }: Comment) -> Self {
-        let answer = answer.map(|comments::CommentAnswer { is_adopted, reason, text, at }| {
-            ListCommentAnswer { adopted: is_adopted, reason, text, at: to_rfc3339(at) }
-        });
         Self {
             number: row.number,
             paragraph: row.paragraph,
             text,
             at: to_rfc3339(row.created_at),
-            answer,
+            answer: answer.map(Into::into),
             taken_down: None,
         }
     }

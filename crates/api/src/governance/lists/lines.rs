@@ -20,6 +20,8 @@ use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 
 /// A free-text comment by an owner.
+#[convert(into = OwnerComment)]
+#[convert(from = OwnerComment)]
 #[response]
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -30,18 +32,6 @@ pub(super) struct ListRemark {
     paragraph: Option<u32>,
     #[schema(max_length = 1000)]
     text: String,
-}
-
-impl From<ListRemark> for OwnerComment {
-    fn from(ListRemark { paragraph, text }: ListRemark) -> Self {
-        Self { paragraph, text }
-    }
-}
-
-impl From<OwnerComment> for ListRemark {
-    fn from(OwnerComment { paragraph, text }: OwnerComment) -> Self {
-        Self { paragraph, text }
-    }
 }
 
 /// A response (line) that staff enter on behalf of an owner.
@@ -304,23 +294,13 @@ struct ListLines {
 }
 
 /// A scan of a signed form or a proxy authorisation.
+#[convert(from = File)]
 #[response]
 struct ListScan {
     id: String,
     media: StoredMediaType,
     bytes: i64,
     created_at: Rfc3339,
-}
-
-impl From<File> for ListScan {
-    fn from(file: File) -> Self {
-        Self {
-            id: file.id.into(),
-            media: file.media,
-            bytes: file.bytes,
-            created_at: to_rfc3339(file.created_at),
-        }
-    }
 }
 
 /// The scans of a list, oldest first.

@@ -6,7 +6,6 @@ use yepiao_flows::governance::lists::lines::{OwnerComment, RankedLine, Response}
 use yepiao_flows::governance::lists::own::{self, Participation};
 use yepiao_server::http::download::send_annex;
 use yepiao_server::prelude::*;
-use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, ListView, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
 use yepiao_server::views::rolls::Address;
@@ -46,6 +45,7 @@ struct NewResponse {
 }
 
 /// The owner's flats, latest response and comments in a list.
+#[convert(from = Participation)]
 #[response(as = OwnList)]
 struct MyParticipation {
     /// The flats for which the owner answers.
@@ -53,6 +53,7 @@ struct MyParticipation {
     /// The area in 0.01 m².
     area: u64,
     /// The latest response, even if a co-owner or staff entered it.
+    #[maps_to(last)]
     line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
@@ -61,6 +62,7 @@ struct MyParticipation {
     receipts: Vec<ListReceipt>,
     /// Whether the owner was taken off the roll between the publication and the deadline. The
     /// response then does not count.
+    #[maps_to(is_left_out)]
     left_out: bool,
     /// These flats' share of the cost in a recorded vote, in fen (0.01 yuan). Returned only for GET
     /// requests, and only if cost shares have been saved.
@@ -90,24 +92,6 @@ impl From<RankedLine> for MyResponse {
         let at = to_rfc3339(row.signed_at);
         let (answers, choices) = to_answer_fields(&answers);
         Self { answers, choices, comment, way: content.way, at, withdrawn: is_withdrawal, marks }
-    }
-}
-
-impl From<Participation> for MyParticipation {
-    fn from(
-        Participation { units, area, last, comments, receipts, is_left_out, share }: Participation,
-    ) -> Self {
-        let line = last.map(MyResponse::from);
-        let comments = convert_all(comments);
-        Self {
-            units: convert_all(units),
-            area,
-            line,
-            comments,
-            receipts: convert_all(receipts),
-            left_out: is_left_out,
-            share,
-        }
     }
 }
 

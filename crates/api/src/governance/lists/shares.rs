@@ -21,6 +21,7 @@ struct NewListShares {
 }
 
 /// A flat that pays a share of the cost.
+#[convert(into = Payer)]
 #[request]
 struct ListPayer {
     /// The flat's address, spelled exactly as on the roll.
@@ -30,19 +31,15 @@ struct ListPayer {
     weight: u64,
 }
 
-impl From<ListPayer> for Payer {
-    fn from(ListPayer { unit, weight }: ListPayer) -> Self {
-        Self { unit: unit.into(), weight }
-    }
-}
-
 /// The published cost shares. They are given per floor, because a list of paying flats would reveal
 /// who voted in favour.
+#[convert(from = ShareSummary)]
 #[response]
 struct PublicListShares {
     /// The total cost in fen (0.01 yuan).
     amount: u64,
     /// Whether the shares were saved after the vote had passed. Otherwise they are an estimate.
+    #[maps_to(is_agreed)]
     agreed: bool,
     /// The floors with at least one paying flat, lowest first.
     floors: Vec<ListFloorShare>,
@@ -50,22 +47,13 @@ struct PublicListShares {
 }
 
 /// The lowest and the highest amount that a paying flat on one floor pays, in fen (0.01 yuan).
+#[convert(from = FloorShare)]
 #[response]
 struct ListFloorShare {
     /// Missing for flats whose room number does not show a floor.
     floor: Option<u16>,
     least: u64,
     most: u64,
-}
-
-impl From<ShareSummary> for PublicListShares {
-    fn from(ShareSummary { amount, is_agreed, floors, saved_at }: ShareSummary) -> Self {
-        let floors = floors
-            .into_iter()
-            .map(|FloorShare { floor, least, most }| ListFloorShare { floor, least, most })
-            .collect();
-        Self { amount, agreed: is_agreed, floors, saved_at: to_rfc3339(saved_at) }
-    }
 }
 
 /// The data for the form in which staff enter cost shares.
@@ -82,6 +70,7 @@ struct CostShareForm {
 
 /// A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above
 /// the ground floor.
+#[convert(from = FlatShare)]
 #[response]
 struct ListFlat {
     unit: Address,
@@ -92,13 +81,8 @@ struct ListFlat {
     weight: u64,
     pays: bool,
     /// Whether the owner voted in favour (同意). Present once the vote is closed.
+    #[maps_to(is_in_favour)]
     in_favour: Option<bool>,
-}
-
-impl From<FlatShare> for ListFlat {
-    fn from(FlatShare { unit, floor, weight, pays, is_in_favour }: FlatShare) -> Self {
-        Self { floor, unit: unit.into(), weight, pays, in_favour: is_in_favour }
-    }
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -52,6 +52,7 @@ struct MeetingScanPath {
 }
 
 /// The date, time, place and agenda of a committee meeting.
+#[convert(into = PlanInput)]
 #[request]
 struct MeetingPlan {
     /// The date of the meeting. It must be within the committee's term, or between its election's
@@ -72,13 +73,8 @@ struct MeetingPlan {
     demanded_on: Option<String>,
 }
 
-impl From<MeetingPlan> for PlanInput {
-    fn from(MeetingPlan { day, time, place, agenda, demanded_on }: MeetingPlan) -> Self {
-        Self { day, time, place, agenda, demanded_on }
-    }
-}
-
 /// The attendance and the votes of a meeting.
+#[convert(into = MinutesInput)]
 #[request]
 struct MeetingMinutes {
     /// The ids of the members who attended in person.
@@ -117,13 +113,6 @@ impl From<NewResolution> for Resolution {
         let is_owners_matter =
             owners_matter.unwrap_or_else(|| powers::suggests_owners_matter(&text));
         Self { text, agreed, opposed, is_owners_matter }
-    }
-}
-
-impl From<MeetingMinutes> for MinutesInput {
-    fn from(MeetingMinutes { present, guests, discussion, resolutions }: MeetingMinutes) -> Self {
-        let resolutions = resolutions.into_iter().map(Resolution::from).collect();
-        Self { present, guests, discussion, resolutions }
     }
 }
 

@@ -167,6 +167,7 @@ struct NewTermPoll {
     ballot: Option<BallotKind>,
 }
 
+#[convert(into = terms::Recall)]
 #[request]
 struct NewRecall {
     /// The id of a current member.
@@ -183,12 +184,6 @@ struct NewRecall {
 impl From<NewTermMember> for NewMember {
     fn from(NewTermMember { name, unit, office }: NewTermMember) -> Self {
         Self { name, unit: unit.map(Into::into), office: office.unwrap_or_default() }
-    }
-}
-
-impl From<NewRecall> for terms::Recall {
-    fn from(NewRecall { member, grounds, annexes }: NewRecall) -> Self {
-        Self { member, grounds, annexes: convert_all(annexes) }
     }
 }
 

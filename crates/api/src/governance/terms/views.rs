@@ -9,6 +9,7 @@ use yepiao_flows::voting::results::ties;
 use yepiao_flows::{CommunityAccess, Context, Error};
 use yepiao_server::Result;
 use yepiao_server::prelude::response;
+use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
@@ -148,6 +149,7 @@ struct TermDuty {
     citation: Citation,
 }
 
+#[convert(from = RunningPoll)]
 #[response]
 struct TermPoll {
     id: String,
@@ -222,14 +224,6 @@ impl TermOutlook {
             })
         });
 
-        let to_poll = |RunningPoll { id, title, purpose, seats, recalled, bound, .. }| TermPoll {
-            id: id.into(),
-            title,
-            purpose,
-            seats,
-            recalled,
-            bound,
-        };
         let leaving = committee::list_leaving_staff(ctx, stored_term)?;
 
         Ok(Self {
@@ -246,10 +240,7 @@ impl TermOutlook {
                 .map(|(poll, _)| poll.to_owned()),
             next_alternate: stored_term.term.next_alternate().map(|member| member.id.clone()),
             awaited_draw: ties::find_awaited_draw(ctx, &stored_term.term)?.map(Into::into),
-            polls: committee::list_running_polls(ctx, stored_term)?
-                .into_iter()
-                .map(to_poll)
-                .collect(),
+            polls: convert_all(committee::list_running_polls(ctx, stored_term)?),
             caller_leaves: leaving
                 .iter()
                 .flatten()

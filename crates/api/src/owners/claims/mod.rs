@@ -22,6 +22,7 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// A stored photo or document.
+#[convert(from = File)]
 #[response]
 pub(crate) struct StoredFile {
     id: String,
@@ -32,17 +33,4 @@ pub(crate) struct StoredFile {
     /// SHA-256 of the stored file.
     digest: String,
     created_at: Rfc3339,
-}
-
-impl From<File> for StoredFile {
-    fn from(row: File) -> Self {
-        let created_at = to_rfc3339(row.created_at);
-        Self {
-            id: row.id.into(),
-            media: row.media,
-            bytes: row.bytes,
-            digest: row.digest,
-            created_at,
-        }
-    }
 }

@@ -28,8 +28,10 @@ struct QueueEntry {
 }
 
 /// The oldest 200 claims of one kind.
+#[convert(from = Part)]
 #[response]
 struct QueuePart {
+    #[maps_to(entries)]
     items: Vec<QueueEntry>,
     count: usize,
 }
@@ -66,12 +68,6 @@ impl From<Entry> for QueueEntry {
             is_listed: entry.is_listed,
             is_repeat: entry.is_repeat,
         }
-    }
-}
-
-impl From<Part> for QueuePart {
-    fn from(Part { entries, count }: Part) -> Self {
-        Self { items: entries.into_iter().map(QueueEntry::from).collect(), count }
     }
 }
 

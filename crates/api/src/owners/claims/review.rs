@@ -4,10 +4,10 @@ use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::name;
 use yepiao_election::language::Text;
-use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_election::roll::{AreaBasis, UnitUse};
 use yepiao_flows::FieldError;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
+use yepiao_flows::owners::claims::{self, DocumentData, PersonalData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::balloting::enrolments::review::{self, Approval, EnrolmentReview};
 use yepiao_flows::voting::balloting::late_owners;
@@ -135,6 +135,7 @@ impl EnrolmentDetails {
 }
 
 /// A claimant's personal data.
+#[convert(from = PersonalData)]
 #[response]
 struct Claimant {
     #[schema(value_type = String)]
@@ -241,7 +242,7 @@ impl ListRow for claim::Claim {
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("oldest"),
         Order::Desc("newest", |claim| claim.id.to_string()),
-        Order::Asc("address", |claim| to_unit_address(claim).sort_key()),
+        Order::Asc("address", |claim| review::address(claim).sort_key()),
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["楼栋", "Building"], |claim| Cell::text(&claim.building)),
@@ -265,19 +266,11 @@ impl ListRow for claim::Claim {
     }
 
     fn matches(&self, search: &Search) -> bool {
-        search.is_unit(&to_unit_address(self)) || search.is_number(&self.number)
+        search.is_unit(&review::address(self)) || search.is_number(&self.number)
     }
 
     fn names(&self, ctx: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
         Ok(claims::claimant_name(ctx, self)?.into_iter().collect())
-    }
-}
-
-fn to_unit_address(claim: &claim::Claim) -> UnitAddress {
-    UnitAddress {
-        building: claim.building.clone(),
-        stair: claim.stair.clone(),
-        room: claim.room.clone(),
     }
 }
 
@@ -395,12 +388,7 @@ fn look_at_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer 
             can_undo: details.can_undo,
             is_phone_proven: details.person.as_ref().is_some_and(|person| person.is_phone_proven),
             claim: details.claim.into(),
-            claimant: details.person.map(|person| Claimant {
-                name: person.name,
-                phone: person.phone,
-                note: person.note,
-                answer: person.answer,
-            }),
+            claimant: details.person.map(Claimant::from),
             files: details.files.into_iter().map(StoredFile::from).collect(),
             base: details.roll_version.map(String::from),
             on_roll: details

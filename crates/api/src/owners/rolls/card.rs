@@ -20,6 +20,7 @@ struct AddressQuery {
 }
 
 /// A flat, its voting weight, and its owner's status in ongoing polls.
+#[convert(from = card::FlatOverview)]
 #[response(as = FlatCard)]
 struct FlatDetails {
     unit: RollUnit,
@@ -83,13 +84,6 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "The flat", FlatDetails)]
 fn show_card(call: StaffCall, query: QueryParams<AddressQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let details = card::load_overview(ctx, access, &query.unit)?;
-        let view = FlatDetails {
-            unit: details.unit.into(),
-            voter: details.voter.map(RollVoter::from),
-            claims: details.claims.map(|claims| claims.into_iter().map(Claim::from).collect()),
-            polls: details.polls.into_iter().map(VoterInPoll::from).collect(),
-        };
-        reply::json(200, &view)
+        reply::json(200, &FlatDetails::from(card::load_overview(ctx, access, &query.unit)?))
     })
 }

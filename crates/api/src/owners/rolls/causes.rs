@@ -4,18 +4,20 @@
 use std::collections::BTreeSet;
 
 use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::FieldError;
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
-use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
+use yepiao_flows::owners::rolls::import::{ImportDraft, RecordedDecision};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Address, serde_name};
 
-use crate::owners::rolls::decisions::{check_change, parse_action};
+use crate::owners::rolls::decisions::{change_import, parse_action};
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
+use crate::owners::rolls::paging::PageRange;
 use crate::owners::rolls::rows::{ImportRow, row_view};
 use crate::owners::rolls::views;
 
@@ -118,10 +120,20 @@ pub(super) struct BulkDecisionResult {
     waiting: usize,
 }
 
-impl BulkDecisionResult {
-    pub(super) fn new(batch: &decide_batch::CheckedBatch) -> Self {
-        Self { id: batch.id().to_owned(), rows: batch.row_count(), waiting: batch.pending_count() }
-    }
+/// Saves a batch of decisions, and replies with what it decided.
+pub(super) fn save_batch(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    import: &ImportId,
+    version: i64,
+    batch: &decide_batch::CheckedBatch,
+) -> Result<Reply> {
+    decide_batch::save(ctx, access, import, version, batch)?;
+    let id = batch.id().to_owned();
+    reply::json(
+        201,
+        &BulkDecisionResult { id, rows: batch.row_count(), waiting: batch.pending_count() },
+    )
 }
 
 /// Query parameters for listing the causes of an import's problems.
@@ -134,6 +146,7 @@ struct CausesQuery {
 }
 
 /// Query parameters for listing decisions.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct DecisionsQuery {
@@ -144,12 +157,6 @@ struct DecisionsQuery {
     /// recorded in the audit log.
     #[serde(default)]
     names: bool,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// A decision, about one row or many.
@@ -249,28 +256,10 @@ async fn decide_cause(
     path: PathParams<ImportPath>,
     body: Body<NewCauseDecision, LARGE_BODY_LIMIT>,
 ) -> Answer {
-    let version = call.if_match_version();
-    let import_path = path.clone();
-    let request = body.clone();
-    let checked = check_change(&call, import_path, version, move |draft, meta| {
-        let decision = request.read()?.validate()?;
-        Ok(decide_batch::check_batch_decision(&draft, decision, meta)?)
-    });
-    let checked = checked.await?;
-
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let version = version?;
-        import::check_open(ctx, access, &path.import, version)?;
-        body.read()?;
-
-        let checked = checked.get()?;
-        decide_batch::save(ctx, access, &path.import, version, checked)?;
-        Ok(reply::with_version(
-            reply::json(201, &BulkDecisionResult::new(checked))?,
-            version.saturating_add(1),
-        ))
-    })
-    .await
+    let check = |draft: &ImportDraft, request: NewCauseDecision, origin| {
+        Ok(decide_batch::check_batch_decision(draft, request.validate()?, origin)?)
+    };
+    change_import(call, path.into_inner(), body, check, save_batch).await
 }
 
 impl NewCauseDecision {
@@ -307,28 +296,18 @@ async fn list_decisions(
     path: PathParams<ImportPath>,
     query: QueryParams<DecisionsQuery>,
 ) -> Answer {
-    let DecisionsQuery { of: batch_id, names, cursor, limit } = query.into_inner();
-    let page = PageQuery::new(cursor, limit);
+    respond_with_names(&call, path.into_inner(), query.names, move |draft, preview, names| {
+        let range = PageRange::parse(&query.page())?;
 
-    respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
-        let page_size = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
-
-        let groups = group_decisions(&draft.decisions, batch_id.as_deref());
-        if batch_id.is_some() && groups.is_empty() {
+        let groups = group_decisions(&draft.decisions, query.of.as_deref());
+        if query.of.is_some() && groups.is_empty() {
             return Err(Code::NotFound.into());
         }
 
-        let max_rows = usize::try_from(page_size).unwrap_or(0);
-        let records = groups.into_iter().enumerate().skip(offset).take(max_rows).collect();
-        let key = |(position, _): &(usize, _)| [position.saturating_add(1).to_string()];
-        reply::json(
-            200,
-            &Page::new(records, page_size, key, |(_, (id, group))| {
-                build_decision_item(draft, &preview, names, id, &group)
-            }),
-        )
+        let page = range.to_page(groups.into_iter().skip(range.offset), |(id, group)| {
+            build_decision_item(draft, &preview, names, id, &group)
+        });
+        reply::json(200, &page)
     })
     .await
 }

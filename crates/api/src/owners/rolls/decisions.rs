@@ -1,7 +1,10 @@
 //! Decisions about an import: which field each column maps to, and what to do with problem rows.
 
+use serde::de::DeserializeOwned;
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::FieldError;
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_server::HandlerError;
@@ -190,6 +193,37 @@ where
     outcome.await
 }
 
+/// Checks the change in a JSON body with [`check_change`], and saves it if the import is still at
+/// the version that the caller last read. The reply has the next version.
+pub(super) async fn change_import<B, T, const MAX: usize>(
+    call: StaffCall,
+    path: ImportPath,
+    body: Body<B, MAX>,
+    check: fn(&ImportDraft, B, decide::DecisionOrigin) -> Result<T>,
+    save: fn(&mut Context<'_>, &CommunityAccess, &ImportId, i64, &T) -> Result<Reply>,
+) -> Answer
+where
+    B: DeserializeOwned + ToSchema + Send + 'static,
+    T: Send + 'static,
+{
+    let version = call.if_match_version();
+    let request = body.clone();
+    let checked = check_change(&call, path.clone(), version, move |draft, origin| {
+        check(&draft, request.read()?, origin)
+    });
+    let checked = checked.await?;
+
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let version = version?;
+        import::check_open(ctx, access, &path.import, version)?;
+        body.read()?;
+
+        let saved = save(ctx, access, &path.import, version, checked.get()?)?;
+        Ok(reply::with_version(saved, version.saturating_add(1)))
+    })
+    .await
+}
+
 /// Set which field each column of an import maps to.
 ///
 /// Replaces the previous mapping and is also used for the community's next file. Only the chair and
@@ -203,21 +237,13 @@ async fn set_columns(
     path: PathParams<ImportPath>,
     body: Body<ColumnMappingBody>,
 ) -> Answer {
-    let version = call.if_match_version();
-    let import_path = path.clone();
-    let request = body.clone();
-    let checked = check_change(&call, import_path, version, move |draft, _| {
-        let mapping = decide::parse_mapping(request.read()?.columns.into_iter().collect())?;
-        Ok(decide::validate_mapping(&draft, mapping)?)
-    });
-    let checked = checked.await?;
-
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let version = version?;
-        import::check_open(ctx, access, &path.import, version)?;
-        body.read()?;
-        decide::set_column_mapping(ctx, access, &path.import, version, checked.get()?)?;
-        Ok(reply::with_version(reply::no_content(), version.saturating_add(1)))
+    let check = |draft: &ImportDraft, request: ColumnMappingBody, _| {
+        let mapping = decide::parse_mapping(request.columns.into_iter().collect())?;
+        Ok(decide::validate_mapping(draft, mapping)?)
+    };
+    change_import(call, path.into_inner(), body, check, |ctx, access, import, version, mapping| {
+        decide::set_column_mapping(ctx, access, import, version, mapping)?;
+        Ok(reply::no_content())
     })
     .await
 }
@@ -235,24 +261,12 @@ async fn decide_row(
     path: PathParams<ImportPath>,
     body: Body<NewDecision>,
 ) -> Answer {
-    let version = call.if_match_version();
-    let import_path = path.clone();
-    let request = body.clone();
-    let checked = check_change(&call, import_path, version, move |draft, meta| {
-        let decision = request.read()?.validate()?;
-        Ok(decide::check_decision(&draft, &decision, meta)?)
-    });
-    let checked = checked.await?;
-
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let version = version?;
-        import::check_open(ctx, access, &path.import, version)?;
-        body.read()?;
-        let id = decide::save(ctx, access, &path.import, version, checked.get()?)?;
-        Ok(reply::with_version(
-            reply::json(201, &CreatedDecision { id })?,
-            version.saturating_add(1),
-        ))
+    let check = |draft: &ImportDraft, request: NewDecision, origin| {
+        Ok(decide::check_decision(draft, &request.validate()?, origin)?)
+    };
+    change_import(call, path.into_inner(), body, check, |ctx, access, import, version, decision| {
+        let id = decide::save(ctx, access, import, version, decision)?;
+        reply::json(201, &CreatedDecision { id })
     })
     .await
 }

@@ -11,6 +11,7 @@ use yepiao_server::FlatPath;
 use yepiao_server::http::body::IgnoredField;
 use yepiao_server::http::call::Conditions;
 use yepiao_server::prelude::*;
+use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::unusual_values::UnusualValue;
 
 use crate::owners::rolls::units::RollUnit;
@@ -52,6 +53,7 @@ struct FlatContent {
 }
 
 /// An owner of a flat.
+#[convert(into = SyncedOwner)]
 #[request]
 struct FlatOwner {
     /// The full name, read as in an import, or `空置` if the flat's owner is unknown.
@@ -87,14 +89,6 @@ struct StoredFlat {
 
 impl From<FlatContent> for SyncedFlat {
     fn from(content: FlatContent) -> Self {
-        let to_synced = |FlatOwner { name, id_kind, id_number, phone, guardian }| SyncedOwner {
-            name,
-            id_kind,
-            id_number,
-            phone,
-            guardian,
-        };
-
         Self {
             unit: GivenUnit {
                 purpose: content.purpose,
@@ -102,7 +96,7 @@ impl From<FlatContent> for SyncedFlat {
                 area_basis: content.area_basis,
             },
             confirmed: content.confirm.into_iter().map(Into::into).collect(),
-            owners: content.owners.map(|owners| owners.into_iter().map(to_synced).collect()),
+            owners: content.owners.map(convert_all),
         }
     }
 }

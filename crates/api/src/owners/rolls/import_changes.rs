@@ -9,15 +9,16 @@ use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import_changes::{self, PreviewedImport};
 use yepiao_server::http::problem::Problem;
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::RollChange;
 
 use crate::owners::rolls::imports::ImportPath;
+use crate::owners::rolls::paging::PageRange;
 use crate::owners::rolls::rows::load_preview;
 use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Query parameters for listing an import's changes.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct ChangesQuery {
@@ -28,12 +29,6 @@ struct ChangesQuery {
     #[serde(rename = "keep_corrections")]
     #[param(ignore)]
     _keep_corrections: Option<bool>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// What an import would change, compared with the newest version of the roll.
@@ -106,22 +101,18 @@ async fn list_import_changes(
 /// The part of an import's changes that a request asks for.
 struct Selection {
     kind: Option<String>,
-    offset: usize,
-    limit: i64,
+    range: PageRange,
 }
 
 impl Selection {
     fn parse(query: &ChangesQuery) -> Result<Self> {
-        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset = parse_cursor_key(&after, 0)?;
+        let range = PageRange::parse(&query.page())?;
 
         let kind = query.kind.clone();
         if kind.as_deref().is_some_and(|kind| !["added", "removed", "changed"].contains(&kind)) {
             return Err(Refusal::Field { field: "kind", reason: FieldError::Unknown }.into());
         }
-        Ok(Self { kind, offset, limit })
+        Ok(Self { kind, range })
     }
 }
 
@@ -157,13 +148,10 @@ fn build_page(diff: &import_changes::ImportChanges, selection: &Selection) -> Re
     let kind = selection.kind.as_deref();
     let selected =
         changes.iter().filter(|change| kind.is_none_or(|kind| change_kind(change) == kind));
-    let max_rows = usize::try_from(selection.limit).unwrap_or(0);
-    let records = selected.enumerate().skip(selection.offset).take(max_rows).collect();
-    let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
-    let page =
-        Page::new(records, selection.limit, key, |(_, change)| RollChange::from(change.clone()));
+    let range = &selection.range;
+    let page = range.to_page(selected.skip(range.offset).cloned(), RollChange::from);
 
-    let shows_effects = kind.is_none() && selection.offset == 0;
+    let shows_effects = kind.is_none() && range.offset == 0;
     let to_view =
         |effects: Option<Effects>| effects.filter(|_| shows_effects).map(RollEffects::from);
     reply::json(

@@ -35,6 +35,7 @@ pub(super) struct ImportPath {
 }
 
 /// An entry in the list of imports.
+#[convert(from = ImportSummary)]
 #[response(as = ImportListed)]
 struct ImportListItem {
     id: String,
@@ -45,6 +46,7 @@ struct ImportListItem {
     #[schema(value_type = Option<String>, format = DateTime)]
     ended_at: Option<Rfc3339>,
     /// The roll version that was created from this import.
+    #[maps_to(roll_id)]
     roll: Option<String>,
 }
 
@@ -106,6 +108,7 @@ struct ImportPreview {
 }
 
 /// An assumption that the importer made about the file.
+#[convert(from = Note)]
 #[response]
 struct ImportNote {
     /// The kind of note.
@@ -141,12 +144,7 @@ impl RollImport {
 
 impl ImportPreview {
     fn new(draft: &ImportDraft, preview: Preview) -> Result<Self> {
-        let notes = preview
-            .notes()
-            .into_iter()
-            .cloned()
-            .map(|Note { code, check, zh, en }| ImportNote { code, check, zh, en })
-            .collect();
+        let notes = preview.notes().into_iter().cloned().map(ImportNote::from).collect();
 
         // An error is not expected here, because the preview accepts only rows that are valid in a
         // roll.
@@ -407,15 +405,10 @@ fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer 
         let [after] = page.after_key()?;
         let records = import::page(ctx, access, &after, limit)?;
 
-        let to_item = |row: ImportSummary| ImportListItem {
-            id: row.id.into(),
-            state: row.state,
-            begun_by: row.begun_by.into(),
-            begun_at: to_rfc3339(row.begun_at),
-            ended_at: row.ended_at.map(to_rfc3339),
-            roll: row.roll_id.map(String::from),
-        };
-        reply::json(200, &Page::new(records, limit, |row| [row.id.to_string()], to_item))
+        reply::json(
+            200,
+            &Page::new(records, limit, |row| [row.id.to_string()], ImportListItem::from),
+        )
     })
 }
 

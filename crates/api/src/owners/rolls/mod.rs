@@ -12,6 +12,7 @@ mod names;
 mod namesakes;
 mod offers;
 mod official_totals;
+mod paging;
 mod questions;
 mod rows;
 mod stairs;

@@ -4,12 +4,12 @@ use yepiao_assembly::roll_import::{
     Action, Cause, Field, Offer, OfferKind, Preview, Question, RowPosition,
 };
 use yepiao_flows::owners::rolls::decide_batch::{self, ChosenOffer};
-use yepiao_flows::owners::rolls::import;
+use yepiao_flows::owners::rolls::import::ImportDraft;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
 
-use crate::owners::rolls::causes::BulkDecisionResult;
-use crate::owners::rolls::decisions::check_change;
+use crate::owners::rolls::causes::{BulkDecisionResult, save_batch};
+use crate::owners::rolls::decisions::change_import;
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
 use crate::owners::rolls::views::RowLocation;
@@ -248,28 +248,11 @@ async fn answer_question(
     path: PathParams<ImportPath>,
     body: Body<NewOfferedAnswer>,
 ) -> Answer {
-    let version = call.if_match_version();
-    let import_path = path.clone();
-    let request = body.clone();
-    let checked = check_change(&call, import_path, version, move |draft, meta| {
-        let NewOfferedAnswer { cause, table, line, answer, alike, reason } = request.read()?;
+    let check = |draft: &ImportDraft, request: NewOfferedAnswer, origin| {
+        let NewOfferedAnswer { cause, table, line, answer, alike, reason } = request;
         let chosen =
             ChosenOffer { cause, at: RowPosition { table, line }, offer: answer, alike, reason };
-        Ok(decide_batch::check_offer(&draft, &chosen, meta)?)
-    });
-    let checked = checked.await?;
-
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let version = version?;
-        import::check_open(ctx, access, &path.import, version)?;
-        body.read()?;
-
-        let checked = checked.get()?;
-        decide_batch::save(ctx, access, &path.import, version, checked)?;
-        Ok(reply::with_version(
-            reply::json(201, &BulkDecisionResult::new(checked))?,
-            version.saturating_add(1),
-        ))
-    })
-    .await
+        Ok(decide_batch::check_offer(draft, &chosen, origin)?)
+    };
+    change_import(call, path.into_inner(), body, check, save_batch).await
 }

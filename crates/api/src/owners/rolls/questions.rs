@@ -10,7 +10,7 @@ use yepiao_flows::owners::rolls::{decide_batch, import};
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
 
-use crate::owners::rolls::causes::BulkDecisionResult;
+use crate::owners::rolls::causes::{BulkDecisionResult, save_batch};
 use crate::owners::rolls::decisions::check_change;
 use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::rows::rows_with_cause;
@@ -94,12 +94,8 @@ async fn upload_answers(
     call.write(bytes, move |ctx, access| {
         let version = version?;
         import::check_open(ctx, access, &path.import, version)?;
-        let checked = checked.get()?;
-        decide_batch::save(ctx, access, &path.import, version, checked)?;
-        Ok(reply::with_version(
-            reply::json(201, &BulkDecisionResult::new(checked))?,
-            version.saturating_add(1),
-        ))
+        let saved = save_batch(ctx, access, &path.import, version, checked.get()?)?;
+        Ok(reply::with_version(saved, version.saturating_add(1)))
     })
     .await
 }

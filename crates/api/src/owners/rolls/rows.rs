@@ -7,15 +7,16 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_server::http::problem::{Code, Problem};
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Address, serde_name};
 
 use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
+use crate::owners::rolls::paging::PageRange;
 use crate::owners::rolls::views::{self, DecisionView};
 
 /// Query parameters for filtering rows.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct RowsQuery {
@@ -28,15 +29,10 @@ struct RowsQuery {
     /// recorded in the audit log.
     #[serde(default)]
     names: bool,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// Query parameters for a page of corrections.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct CorrectionsQuery {
@@ -44,12 +40,6 @@ struct CorrectionsQuery {
     /// recorded in the audit log.
     #[serde(default)]
     names: bool,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// A row with its problems.
@@ -159,19 +149,14 @@ async fn list_rows(
     path: PathParams<ImportPath>,
     params: QueryParams<RowsQuery>,
 ) -> Answer {
-    let RowsQuery { state, cause, names, cursor, limit } = params.into_inner();
-    let query = PageQuery::new(cursor, limit);
-    respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
-        build_rows_page(draft, &preview, names, &state, cause.as_deref(), &query)
+    respond_with_names(&call, path.into_inner(), params.names, move |draft, preview, names| {
+        build_rows_page(draft, &preview, names, &params)
     })
     .await
 }
 
-/// Returns one page of rows, starting after the cursor.
-fn paginate<T>(
-    sorted_rows: impl Iterator<Item = (Row, T)>,
-    query: &PageQuery,
-) -> Result<(Vec<(Row, T)>, i64)> {
+/// Returns the rows after the cursor, and the limit for their page.
+fn paginate(mut sorted_rows: Vec<Row>, query: &PageQuery) -> Result<(Vec<Row>, i64)> {
     let page_size = query.fetch_limit()?;
     let [table, line] = query.after_key()?;
     let parse_number = |text: &str| text.parse::<u32>().map_err(|_| Code::BadCursor);
@@ -183,14 +168,8 @@ fn paginate<T>(
         }),
     };
 
-    let max_rows = usize::try_from(page_size).unwrap_or(0);
-    Ok((
-        sorted_rows
-            .filter(|(at, _)| after.is_none_or(|after: Row| *at > after))
-            .take(max_rows)
-            .collect(),
-        page_size,
-    ))
+    sorted_rows.retain(|at| after.is_none_or(|after| *at > after));
+    Ok((sorted_rows, page_size))
 }
 
 /// The rows that need a decision because of this cause.
@@ -203,11 +182,10 @@ fn build_rows_page(
     draft: &ImportDraft,
     preview: &Preview,
     names: &mut NameMasker,
-    state: &str,
-    cause: Option<&str>,
-    query: &PageQuery,
+    query: &RowsQuery,
 ) -> Result<Reply> {
-    let row_positions: Vec<Row> = match state {
+    let cause = query.cause.as_deref();
+    let row_positions: Vec<Row> = match query.state.as_str() {
         "waiting" if cause.is_some() => rows_with_cause(preview, cause.unwrap_or_default())?,
         _ if cause.is_some() => {
             return Err(Refusal::Field { field: "cause", reason: FieldError::Unknown }.into());
@@ -224,12 +202,9 @@ fn build_rows_page(
         _ => return Err(Refusal::Field { field: "state", reason: FieldError::Unknown }.into()),
     };
 
-    let (records, page_size) = paginate(row_positions.into_iter().map(|at| (at, ())), query)?;
-    let key = |(at, ()): &(Row, ())| [at.table.to_string(), at.line.to_string()];
-    reply::json(
-        200,
-        &Page::new(records, page_size, key, |(at, ())| row_view(draft, preview, names, at)),
-    )
+    let (records, page_size) = paginate(row_positions, &query.page())?;
+    let key = |at: &Row| [at.table.to_string(), at.line.to_string()];
+    reply::json(200, &Page::new(records, page_size, key, |at| row_view(draft, preview, names, at)))
 }
 
 /// Builds the view of a row that was not accepted, including its problems.
@@ -273,28 +248,16 @@ async fn list_corrections(
     path: PathParams<ImportPath>,
     params: QueryParams<CorrectionsQuery>,
 ) -> Answer {
-    let CorrectionsQuery { names, cursor, limit } = params.into_inner();
-    let page = PageQuery::new(cursor, limit);
-    respond_with_names(&call, path.into_inner(), names, move |_, preview, names| {
-        let page_size = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
-
-        let max_rows = usize::try_from(page_size).unwrap_or(0);
-        let records: Vec<_> =
-            preview.corrected.into_iter().enumerate().skip(offset).take(max_rows).collect();
-        let page = Page::new(
-            records,
-            page_size,
-            |(position, _)| [position.saturating_add(1).to_string()],
-            |(_, correction)| CorrectedCell {
-                at: correction.at.into(),
-                column: correction.column.key(),
-                from: names.cell_text(Some(correction.column), &correction.from),
-                to: names.cell_text(Some(correction.column), &correction.to),
-                code: serde_name(correction.code),
-            },
-        );
+    respond_with_names(&call, path.into_inner(), params.names, move |_, preview, names| {
+        let range = PageRange::parse(&params.page())?;
+        let corrections = preview.corrected.into_iter().skip(range.offset);
+        let page = range.to_page(corrections, |correction| CorrectedCell {
+            at: correction.at.into(),
+            column: correction.column.key(),
+            from: names.cell_text(Some(correction.column), &correction.from),
+            to: names.cell_text(Some(correction.column), &correction.to),
+            code: serde_name(correction.code),
+        });
         reply::json(200, &page)
     })
     .await

@@ -10,11 +10,14 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A summary of the units with voting rights in one stairwell.
+#[convert(from = Stair)]
 #[response]
 struct RollStair {
     building: String,
     /// The stairwell's name. Empty for units that are not in a stairwell.
+    #[maps_to(name)]
     stair: String,
+    #[maps_to(area)]
     area_centi_m2: u64,
     /// The voter numbers for these units. Remove duplicates when you combine several stairwells.
     voters: Vec<u32>,
@@ -32,13 +35,7 @@ struct RollStairs {
 #[responds(200, "By building and stairwell; none if there is no roll", RollStairs)]
 fn list_stairs(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let to_view = |Stair { building, name, area, voters }| RollStair {
-            building,
-            stair: name,
-            area_centi_m2: area,
-            voters: voters.into_iter().collect(),
-        };
-        let items = stairs::list(ctx, access)?.into_iter().map(to_view).collect();
+        let items = stairs::list(ctx, access)?.into_iter().map(RollStair::from).collect();
         reply::json(200, &RollStairs { items })
     })
 }

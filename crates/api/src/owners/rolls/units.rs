@@ -13,6 +13,7 @@ use yepiao_flows::owners::rolls::units::{self, UnitSummary};
 use yepiao_server::http::paths::build_flat_link;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
+use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_store::TextEnum;
@@ -117,6 +118,7 @@ struct Buildings {
 }
 
 /// A unit with its right holders.
+#[convert(from = units::UnitOwners)]
 #[response]
 struct UnitOwners {
     #[serde(flatten)]
@@ -127,6 +129,7 @@ struct UnitOwners {
 }
 
 /// A right holder.
+#[convert(from = units::OwnerDetails)]
 #[response]
 struct UnitOwner {
     name: String,
@@ -139,7 +142,8 @@ struct UnitOwner {
     /// The last four characters of the ID number. Missing if the caller is a canvasser.
     last_four: Option<String>,
     /// Phone numbers, with the preferred one first. Empty if the caller is a canvasser.
-    phones: Vec<String>,
+    #[schema(value_type = Vec<String>)]
+    phones: Vec<Zeroizing<String>>,
     /// When staff last added or changed the SMS number. Missing if the number came from the first
     /// roll, or if the caller is a canvasser.
     phone_changed_at: Option<Rfc3339>,
@@ -202,25 +206,7 @@ fn show_owners(
     call.write(body.raw_bytes(), move |ctx, access| {
         let details = units::read_owners(ctx, access, &path.unit, &body.read()?.purpose)?;
 
-        let owners = details.owners.into_iter().map(|owner| UnitOwner {
-            name: owner.name,
-            kind: owner.kind,
-            guardian: owner.guardian,
-            is_deceased: owner.is_deceased,
-            last_four: owner.last_four,
-            phones: owner.phones.iter().map(|phone| phone.to_string()).collect(),
-            phone_changed_at: owner.phone_changed_at.map(to_rfc3339),
-        });
-        let owners = owners.collect();
-
-        reply::json(
-            200,
-            &UnitOwners {
-                unit: details.unit.into(),
-                owners,
-                representative: details.representative,
-            },
-        )
+        reply::json(200, &UnitOwners::from(details))
     })
 }
 
@@ -256,11 +242,7 @@ impl UnitCorrection {
     fn into_parts(self) -> (Option<Correction>, String) {
         let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners, confirm } =
             self;
-        let to_owner =
-            |OwnerCorrection { name, id_number, phone, replaces_phones, is_deceased }| {
-                CorrectedOwner { name, id_number, phone, replaces_phones, is_deceased }
-            };
-        let owners = owners.map(|owners| owners.into_iter().map(to_owner).collect());
+        let owners = owners.map(convert_all);
         let unit = GivenUnit { purpose, area, area_basis };
         let confirmed = confirm.into_iter().map(RowCode::from).collect();
         ((!leave_out).then_some(Correction { unit, owners, confirmed }), reason)
@@ -268,6 +250,7 @@ impl UnitCorrection {
 }
 
 /// A right holder of a corrected unit.
+#[convert(into = CorrectedOwner)]
 #[request]
 struct OwnerCorrection {
     #[schema(value_type = String, min_length = 1, max_length = 60)]
@@ -314,6 +297,7 @@ fn correct_unit(
 }
 
 /// What a correction would do.
+#[convert(from = Prediction)]
 #[response]
 struct CorrectionEffects {
     #[serde(flatten)]
@@ -341,9 +325,7 @@ fn preview_correction(
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
         let (correction, reason) = body.read()?.into_parts();
-        let Prediction { effects, removed_owners, affected_members } =
-            predict_correction(ctx, access, &path.unit, correction.as_ref(), &reason)?;
-        let effects = effects.into();
-        reply::json(200, &CorrectionEffects { effects, removed_owners, affected_members })
+        let prediction = predict_correction(ctx, access, &path.unit, correction.as_ref(), &reason)?;
+        reply::json(200, &CorrectionEffects::from(prediction))
     })
 }

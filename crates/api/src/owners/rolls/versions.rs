@@ -1,7 +1,7 @@
 //! Versions of the roll.
 
 use yepiao_election::language::Text;
-use yepiao_election::roll::{Change, Finding};
+use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
@@ -13,6 +13,7 @@ use yepiao_server::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_store::owners::roll::RollOrigin;
 
 use crate::owners::rolls::decisions::CheckedChange;
+use crate::owners::rolls::paging::PageRange;
 use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Path parameters of a roll version.
@@ -36,18 +37,13 @@ struct OverlapPath {
 }
 
 /// Selects an older version to compare with.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 struct BaseVersionQuery {
     /// The id of the older version to compare with. Defaults to the previous version.
     #[param(value_type = Option<String>, max_length = 64)]
     since: Option<RollId>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// A version of the roll.
@@ -134,6 +130,7 @@ const fn finding_as_str(finding: &Finding) -> &'static str {
 }
 
 /// Two voters who share some right holders, but not all.
+#[convert(from = overlaps::Overlap)]
 #[response]
 struct Overlap {
     /// The id of this pair of voters. It is the same in every version that contains them.
@@ -146,28 +143,15 @@ struct Overlap {
 }
 
 /// The decision not to merge two voters who share some right holders.
+#[convert(from = overlaps::OverlapDecision)]
 #[response]
 struct OverlapDecision {
     reason: String,
     /// The account that made the decision.
+    #[maps_to(decided_by)]
     by: String,
+    #[maps_to(decided_at)]
     at: Rfc3339,
-}
-
-impl From<overlaps::Overlap> for Overlap {
-    fn from(overlap: overlaps::Overlap) -> Self {
-        let to_decision = |stored: overlaps::OverlapDecision| OverlapDecision {
-            reason: stored.reason,
-            by: stored.decided_by.into(),
-            at: to_rfc3339(stored.decided_at),
-        };
-        Self {
-            pair: overlap.pair,
-            voters: overlap.voters.into_iter().map(RollVoter::from).collect(),
-            shared: overlap.shared,
-            decision: overlap.decision.map(to_decision),
-        }
-    }
 }
 
 /// The reason for not merging two voters who share some right holders.
@@ -240,24 +224,10 @@ fn list_changes(
     query: QueryParams<BaseVersionQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
-
+        let range = PageRange::parse(&query.page())?;
         let changes = voters::load_changes(ctx, access, &path.version, query.since.as_ref())?;
-        let max_rows = usize::try_from(limit).unwrap_or(0);
-        let records = changes
-            .0
-            .iter()
-            .enumerate()
-            .skip(offset)
-            .take(max_rows)
-            .map(|(position, change)| (position, change.clone()))
-            .collect();
-
-        let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
-        reply::json(200, &Page::new(records, limit, key, |(_, change)| RollChange::from(change)))
+        let rows = changes.0.iter().skip(range.offset).cloned();
+        reply::json(200, &range.to_page(rows, RollChange::from))
     })
 }
 
@@ -273,17 +243,9 @@ fn list_overlaps(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
-
-        let max_rows = usize::try_from(limit).unwrap_or(0);
-        let records = (offset..usize::MAX)
-            .zip(overlaps::page(ctx, access, &path.version, offset, max_rows)?)
-            .collect();
-        let key =
-            |(position, _): &(usize, overlaps::Overlap)| [position.saturating_add(1).to_string()];
-        reply::json(200, &Page::new(records, limit, key, |(_, overlap)| Overlap::from(overlap)))
+        let range = PageRange::parse(&page)?;
+        let rows = overlaps::page(ctx, access, &path.version, range.offset, range.max_rows())?;
+        reply::json(200, &range.to_page(rows, Overlap::from))
     })
 }
 

@@ -75,6 +75,7 @@ pub(super) enum ActionKind {
 enum_schemas!(ActionKind as "ImportActionKind");
 
 /// The position of a row in a file.
+#[convert(from = RowPosition)]
 #[response(as = At)]
 #[derive(Clone, Copy)]
 pub(super) struct RowLocation {
@@ -82,12 +83,6 @@ pub(super) struct RowLocation {
     table: usize,
     /// The line number as shown in the spreadsheet program, starting at 1.
     line: u32,
-}
-
-impl From<RowPosition> for RowLocation {
-    fn from(at: RowPosition) -> Self {
-        Self { table: at.table, line: at.line }
-    }
 }
 
 /// A worksheet that contains a roll.

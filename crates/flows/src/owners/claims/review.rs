@@ -52,7 +52,7 @@ pub struct ClaimDetails {
 }
 
 /// The address of the unit that a claim is about.
-pub(crate) fn address(claim: &Claim) -> UnitAddress {
+pub fn address(claim: &Claim) -> UnitAddress {
     UnitAddress {
         building: claim.building.clone(),
         stair: claim.stair.clone(),
