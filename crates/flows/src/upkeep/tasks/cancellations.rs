@@ -11,7 +11,7 @@ use crate::governance::board::PollChange;
 use crate::upkeep::tasks::BacklogKind;
 use crate::upkeep::tasks::board_notices::list_notices;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::{CommunityAccess, Context, Result};
 
 /// How many days a cancellation's tasks are shown. They expire because staff may have notified the
@@ -24,15 +24,13 @@ const POST_CANCELLATION: Template = Template {
     area: Area::Board,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["告诉业主：《{}》已经取消", "Tell the owners that {} is cancelled"],
-        hint: [
-            "通知已经写好；发布以后打印，贴在原来的公告旁边",
-            "The notice has been drafted. Publish it, then post a copy beside the earlier notices",
-        ],
-        button: ["去发布", "Post"],
-        screen: Screen::Community("board/new?cancelled=ID"),
-    },
+    title: ["告诉业主：《{}》已经取消", "Tell the owners that {} is cancelled"],
+    hint: [
+        "通知已经写好；发布以后打印，贴在原来的公告旁边",
+        "The notice has been drafted. Publish it, then post a copy beside the earlier notices",
+    ],
+    button: ["去发布", "Post"],
+    screen: Screen::Community("board/new?cancelled=ID"),
 };
 
 const BEGIN_AGAIN: Template = Template {
@@ -40,12 +38,10 @@ const BEGIN_AGAIN: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Usual,
-    wording: Wording {
-        title: ["上一次表决已经取消：请重新发起", "Restart the cancelled poll"],
-        hint: ["原来的事项不用重写", "You can reuse its questions"],
-        button: ["去重新发起", "Start again"],
-        screen: Screen::Poll(""),
-    },
+    title: ["上一次表决已经取消：请重新发起", "Restart the cancelled poll"],
+    hint: ["原来的事项不用重写", "You can reuse its questions"],
+    button: ["去重新发起", "Start again"],
+    screen: Screen::Poll(""),
 };
 
 /// The cancellations that still cause tasks, oldest first.

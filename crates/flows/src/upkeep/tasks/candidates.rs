@@ -4,7 +4,7 @@
 use yepiao_assembly::course::Phase;
 
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::voting::convening::nominations::{self, DoubtedCandidate};
 use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
@@ -14,15 +14,10 @@ const CHECK_FORMS: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["{} 份报名表等待核对本人", "Nomination forms to check in person: {}"],
-        hint: [
-            "请本人带身份证和报名回执来",
-            "Ask each applicant to bring their ID card and receipt",
-        ],
-        button: ["去审查", "Review"],
-        screen: Screen::Poll("candidates"),
-    },
+    title: ["{} 份报名表等待核对本人", "Nomination forms to check in person: {}"],
+    hint: ["请本人带身份证和报名回执来", "Ask each applicant to bring their ID card and receipt"],
+    button: ["去审查", "Review"],
+    screen: Screen::Poll("candidates"),
 };
 
 const CHECK_CANDIDATE: Template = Template {
@@ -30,15 +25,13 @@ const CHECK_CANDIDATE: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["核对候选人：{}", "Check a candidate: {}"],
-        hint: [
-            "核对完，才能公布候选人、发布会议公告",
-            "You cannot publish the candidates or announce the meeting until this is resolved",
-        ],
-        button: ["去核对", "Check"],
-        screen: Screen::Poll("candidates/ID"),
-    },
+    title: ["核对候选人：{}", "Check a candidate: {}"],
+    hint: [
+        "核对完，才能公布候选人、发布会议公告",
+        "You cannot publish the candidates or announce the meeting until this is resolved",
+    ],
+    button: ["去核对", "Check"],
+    screen: Screen::Poll("candidates/ID"),
 };
 
 const TOO_FEW_CANDIDATES: Template = Template {
@@ -46,15 +39,13 @@ const TOO_FEW_CANDIDATES: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["候选人只剩 {} 人，不够法定的最少人数", "Too few candidates remain: {}"],
-        hint: [
-            "这次选举不会有结果。可以取消后重新发起，补足候选人，已有的报名会保留；也可以先把其他事项表决完",
-            "This election cannot succeed. Cancel and restart the poll, which keeps the nominations, or finish voting on the other items first",
-        ],
-        button: ["看候选人", "See the candidates"],
-        screen: Screen::Poll("candidates"),
-    },
+    title: ["候选人只剩 {} 人，不够法定的最少人数", "Too few candidates remain: {}"],
+    hint: [
+        "这次选举不会有结果。可以取消后重新发起，补足候选人，已有的报名会保留；也可以先把其他事项表决完",
+        "This election cannot succeed. Cancel and restart the poll, which keeps the nominations, or finish voting on the other items first",
+    ],
+    button: ["看候选人", "See the candidates"],
+    screen: Screen::Poll("candidates"),
 };
 
 const NO_CANDIDATES_LEFT: Template = Template {
@@ -62,33 +53,29 @@ const NO_CANDIDATES_LEFT: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
-    wording: Wording {
-        title: [
-            "候选人都已退出或不能参选，请重新接受报名",
-            "No candidates remain, so reopen nominations",
-        ],
-        hint: [
-            "点“退回或取消”，退回到“候选人报名”。不用重新公示名册",
-            "Under “Go back or cancel”, go back to nominations. The roll does not need to be displayed again",
-        ],
-        button: ["去退回", "Go back"],
-        screen: Screen::Poll(""),
-    },
+    title: [
+        "候选人都已退出或不能参选，请重新接受报名",
+        "No candidates remain, so reopen nominations",
+    ],
+    hint: [
+        "点“退回或取消”，退回到“候选人报名”。不用重新公示名册",
+        "Under “Go back or cancel”, go back to nominations. The roll does not need to be displayed again",
+    ],
+    button: ["去退回", "Go back"],
+    screen: Screen::Poll(""),
 };
 
 const NO_TIED_CANDIDATES_LEFT: Template = Template {
-    wording: Wording {
-        title: [
-            "同票的候选人都已退出或不能参选，请取消这次表决",
-            "No tied candidates remain, so cancel this poll",
-        ],
-        hint: [
-            "再次表决不接受新的报名。在“退回或取消”里取消以后，剩余的席位按空缺处理",
-            "A revote does not accept new nominations. Cancel it under “Go back or cancel”, and its seats become vacancies",
-        ],
-        button: ["去取消", "Cancel it"],
-        screen: Screen::Poll(""),
-    },
+    title: [
+        "同票的候选人都已退出或不能参选，请取消这次表决",
+        "No tied candidates remain, so cancel this poll",
+    ],
+    hint: [
+        "再次表决不接受新的报名。在“退回或取消”里取消以后，剩余的席位按空缺处理",
+        "A revote does not accept new nominations. Cancel it under “Go back or cancel”, and its seats become vacancies",
+    ],
+    button: ["去取消", "Cancel it"],
+    screen: Screen::Poll(""),
     ..NO_CANDIDATES_LEFT
 };
 
@@ -126,7 +113,7 @@ pub(super) fn find_form_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
 
 pub(super) fn describe_doubt(candidate: &DoubtedCandidate, phase: Phase) -> Task {
     let (hint, stakes) = match phase {
-        Phase::CandidatesPublished => (CHECK_CANDIDATE.wording.hint, Stakes::Vote),
+        Phase::CandidatesPublished => (CHECK_CANDIDATE.hint, Stakes::Vote),
         Phase::Announced | Phase::Open => (
             [
                 "不能任职的，请在投票截止以前登记除名",
@@ -142,7 +129,7 @@ pub(super) fn describe_doubt(candidate: &DoubtedCandidate, phase: Phase) -> Task
             ],
             Stakes::Nothing,
         ),
-        _ => (CHECK_CANDIDATE.wording.hint, CHECK_CANDIDATE.stakes),
+        _ => (CHECK_CANDIDATE.hint, CHECK_CANDIDATE.stakes),
     };
 
     let [zh, en] = candidate.doubt.describe(&candidate.name);

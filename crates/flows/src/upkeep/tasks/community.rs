@@ -19,7 +19,7 @@ use crate::owners::claims;
 use crate::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
 use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::upkeep::tasks::{cancellations, days, place};
 use crate::voting::balloting::enrolments::{queue, review};
 use crate::{CommunityAccess, Context, Permission, Result};
@@ -29,15 +29,13 @@ const REHEARSE: Template = Template {
     area: Area::Community,
     roles: CHAIR,
     stakes: Stakes::Nothing,
-    wording: Wording {
-        title: ["先彩排一次", "Try a rehearsal"],
-        hint: [
-            "从头到尾练一遍，不作数，也不用等公示期",
-            "Practise every step. Nothing counts, and there are no waiting periods",
-        ],
-        button: ["去彩排", "Rehearse"],
-        screen: Screen::Community("rehearsal"),
-    },
+    title: ["先彩排一次", "Try a rehearsal"],
+    hint: [
+        "从头到尾练一遍，不作数，也不用等公示期",
+        "Practise every step. Nothing counts, and there are no waiting periods",
+    ],
+    button: ["去彩排", "Rehearse"],
+    screen: Screen::Community("rehearsal"),
 };
 
 const CORRECT_ACCOUNTS: Template = Template {
@@ -45,18 +43,16 @@ const CORRECT_ACCOUNTS: Template = Template {
     area: Area::Board,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: [
-            "更正公共收益的账目：期初余额应是 {} 元",
-            "Correct the accounts: the opening balance should be {} yuan",
-        ],
-        hint: [
-            "和上一期现在的期末余额对不上。更正以前，小区主页会提醒业主余额可能有误",
-            "It differs from the previous period's closing balance. Until you correct it, the community page warns that the balance may be wrong",
-        ],
-        button: ["去更正", "Correct"],
-        screen: Screen::Community("board/ID/correct"),
-    },
+    title: [
+        "更正公共收益的账目：期初余额应是 {} 元",
+        "Correct the accounts: the opening balance should be {} yuan",
+    ],
+    hint: [
+        "和上一期现在的期末余额对不上。更正以前，小区主页会提醒业主余额可能有误",
+        "It differs from the previous period's closing balance. Until you correct it, the community page warns that the balance may be wrong",
+    ],
+    button: ["去更正", "Correct"],
+    screen: Screen::Community("board/ID/correct"),
 };
 
 const AFTER_ANNULMENT: Text = [

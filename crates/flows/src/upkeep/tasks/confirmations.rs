@@ -7,7 +7,7 @@ use yepiao_election::language::Text;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template};
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::staffing::{self, StaffQuestion, StaffQuestionKind};
 use crate::{CommunityAccess, Context, Permission, Result};
@@ -19,15 +19,13 @@ const CONFIRM: Template = Template {
     area: Area::Poll,
     roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Teller],
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["确认{}的身份", "Vouch for {}"],
-        hint: [
-            "当面看着本人设一次密码就行。请先确认再办事，以前办的事不能补认",
-            "Watch them choose a password. Do this before they work, because it does not cover earlier acts",
-        ],
-        button: ["去确认", "Confirm"],
-        screen: Screen::Poll("confirmations"),
-    },
+    title: ["确认{}的身份", "Vouch for {}"],
+    hint: [
+        "当面看着本人设一次密码就行。请先确认再办事，以前办的事不能补认",
+        "Watch them choose a password. Do this before they work, because it does not cover earlier acts",
+    ],
+    button: ["去确认", "Confirm"],
+    screen: Screen::Poll("confirmations"),
 };
 
 const NAMESAKE_HINT: Text = [
@@ -37,15 +35,12 @@ const NAMESAKE_HINT: Text = [
 
 const ASK: Template = Template {
     kind: TaskKind::Todo(Todo::AskForConfirmation),
-    wording: Wording {
-        title: ["请同事确认{}的身份", "Ask a colleague to vouch for {}"],
-        hint: [
-            "现在没有同事可以确认，结果上可能要写明。可以请系统管理员邀请一位监督人来确认",
-            "No colleague can do so at present, which the result may mention. The operator can invite a supervisor",
-        ],
-        button: ["去查看", "View"],
-        ..CONFIRM.wording
-    },
+    title: ["请同事确认{}的身份", "Ask a colleague to vouch for {}"],
+    hint: [
+        "现在没有同事可以确认，结果上可能要写明。可以请系统管理员邀请一位监督人来确认",
+        "No colleague can do so at present, which the result may mention. The operator can invite a supervisor",
+    ],
+    button: ["去查看", "View"],
     ..CONFIRM
 };
 

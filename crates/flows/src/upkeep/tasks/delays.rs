@@ -4,7 +4,7 @@
 use crate::governance::board::PollChange;
 use crate::upkeep::tasks::board_notices::list_notices;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
 use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 
@@ -13,15 +13,13 @@ const POST_DELAY: Template = Template {
     area: Area::Board,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["告诉业主：投票推迟开始", "Tell the owners that voting will start late"],
-        hint: [
-            "通知已经写好；发布以后打印，贴在会议公告旁边",
-            "The notice has been drafted. Publish it, then post a copy beside the meeting notice",
-        ],
-        button: ["去发布", "Post"],
-        screen: Screen::Community("board/new?delayed=ID"),
-    },
+    title: ["告诉业主：投票推迟开始", "Tell the owners that voting will start late"],
+    hint: [
+        "通知已经写好；发布以后打印，贴在会议公告旁边",
+        "The notice has been drafted. Publish it, then post a copy beside the meeting notice",
+    ],
+    button: ["去发布", "Post"],
+    screen: Screen::Community("board/new?delayed=ID"),
 };
 
 /// Returns the task to announce the new start date, unless it is already on the notice board.

@@ -276,8 +276,8 @@ pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
         | Duty::SignContract
         | Duty::NotifyCompany
         | Duty::PostRules
-        | Duty::PostSettlement => (Area::Board, GROUP),
-        Duty::FollowDecision => (Area::Board, GROUP),
+        | Duty::PostSettlement
+        | Duty::FollowDecision => (Area::Board, GROUP),
         Duty::ChangeCompanyAccount => (Area::Community, CHAIR),
         Duty::AnswerIssue => (Area::Issue, GROUP),
     }

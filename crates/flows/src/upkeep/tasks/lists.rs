@@ -11,7 +11,7 @@ use crate::upkeep::tasks::BacklogKind;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::running::RunningList;
-use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
 use crate::{Context, Result};
 
 /// How long a list's result is shown as a task.
@@ -26,15 +26,13 @@ const REMIND_OWNERS: Template = Template {
     area: Area::List,
     roles: GROUP,
     stakes: Stakes::Usual,
-    wording: Wording {
-        title: ["《{}》快截止了", "Closing soon: {}"],
-        hint: [
-            "看看填的人够不够；不够的，请提醒业主",
-            "See whether enough owners have responded, and send a reminder if not",
-        ],
-        button: ["看进展", "See the turnout"],
-        screen: Screen::Community("lists/ID"),
-    },
+    title: ["《{}》快截止了", "Closing soon: {}"],
+    hint: [
+        "看看填的人够不够；不够的，请提醒业主",
+        "See whether enough owners have responded, and send a reminder if not",
+    ],
+    button: ["看进展", "See the turnout"],
+    screen: Screen::Community("lists/ID"),
 };
 
 const ENTER_LATE_RESPONSES: Template = Template {
@@ -42,16 +40,14 @@ const ENTER_LATE_RESPONSES: Template = Template {
     area: Area::List,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["《{}》已经截止，还可以补录", "Paper responses can still be entered: {}"],
-        hint: [
-            "截止后 48 小时内登记完纸上的签名，到时自动结束",
-            "You have 48 hours after the deadline to enter all signatures. The consultation then \
-             closes automatically",
-        ],
-        button: ["去查看", "View"],
-        screen: Screen::Community("lists/ID"),
-    },
+    title: ["《{}》已经截止，还可以补录", "Paper responses can still be entered: {}"],
+    hint: [
+        "截止后 48 小时内登记完纸上的签名，到时自动结束",
+        "You have 48 hours after the deadline to enter all signatures. The consultation then \
+         closes automatically",
+    ],
+    button: ["去查看", "View"],
+    screen: Screen::Community("lists/ID"),
 };
 
 const SEE_RESULT: Template = Template {
@@ -59,15 +55,13 @@ const SEE_RESULT: Template = Template {
     area: Area::List,
     roles: GROUP,
     stakes: Stakes::Nothing,
-    wording: Wording {
-        title: ["《{}》已经结束", "Closed: {}"],
-        hint: [
-            "结果已经发到公告栏，可以打印张贴",
-            "The result is on the notice board, ready to print and post",
-        ],
-        button: ["看结果", "See the result"],
-        screen: Screen::Community("lists/ID"),
-    },
+    title: ["《{}》已经结束", "Closed: {}"],
+    hint: [
+        "结果已经发到公告栏，可以打印张贴",
+        "The result is on the notice board, ready to print and post",
+    ],
+    button: ["看结果", "See the result"],
+    screen: Screen::Community("lists/ID"),
 };
 
 pub(super) fn find_reminder(list: &RunningList, today: Date) -> Option<Task> {

@@ -4,19 +4,17 @@ use yepiao_store::accounts::community::Community;
 
 use crate::accounts::place_news::{self, PlaceNews};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template};
 
 const CHECK_PLACE: Template = Template {
     kind: TaskKind::Todo(Todo::CheckPlace),
     area: Area::Community,
     roles: CHAIR,
     stakes: Stakes::Nothing,
-    wording: Wording {
-        title: ["看一下当地的规定", "Check your local rules"],
-        hint: ["", ""],
-        button: ["去查看", "Check"],
-        screen: Screen::Community("settings"),
-    },
+    title: ["看一下当地的规定", "Check your local rules"],
+    hint: ["", ""],
+    button: ["去查看", "Check"],
+    screen: Screen::Community("settings"),
 };
 
 pub(super) fn find_task(community: &Community) -> Option<Task> {

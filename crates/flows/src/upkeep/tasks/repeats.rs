@@ -7,7 +7,7 @@ use crate::accounts::committee::{PollPurpose, StoredTerm};
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template};
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::repeat::{self, Repeat};
 use crate::{Context, Result};
@@ -21,22 +21,17 @@ pub(super) const ELECT_AGAIN: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["这次选举没有成功：请重新选举", "The election has failed: hold it again"],
-        hint: [
-            "原来的事项和报名不用重填，各项公示要重走一遍",
-            "The questions and nominations are kept, but all notice periods start again",
-        ],
-        button: ["去重新选举", "Start again"],
-        screen: Screen::Poll(""),
-    },
+    title: ["这次选举没有成功：请重新选举", "The election has failed: hold it again"],
+    hint: [
+        "原来的事项和报名不用重填，各项公示要重走一遍",
+        "The questions and nominations are kept, but all notice periods start again",
+    ],
+    button: ["去重新选举", "Start again"],
+    screen: Screen::Poll(""),
 };
 
 pub(super) const REPEAT_ANNULLED: Template = Template {
-    wording: Wording {
-        title: ["选举已被撤销：请重新选举", "The election was annulled: hold it again"],
-        ..ELECT_AGAIN.wording
-    },
+    title: ["选举已被撤销：请重新选举", "The election was annulled: hold it again"],
     ..ELECT_AGAIN
 };
 

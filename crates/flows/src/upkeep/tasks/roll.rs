@@ -10,7 +10,7 @@ use crate::owners::rolls::overlaps::Overlap;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::PollFacts;
-use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
 use crate::voting::balloting::casting::ballot_access;
 use crate::voting::balloting::late_owners;
 use crate::voting::convening::polls::{Poll, RollFaults};
@@ -24,27 +24,19 @@ const REVIEW_LATE_OWNER: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["{} 的业主登记要第二个人复核", "The registration for {} needs a second reviewer"],
-        hint: ["复核通过以后，这位业主才能投票", "The owner cannot vote until it is approved"],
-        button: ["去复核", "Review"],
-        screen: Screen::Community("claims?claim=ID"),
-    },
+    title: ["{} 的业主登记要第二个人复核", "The registration for {} needs a second reviewer"],
+    hint: ["复核通过以后，这位业主才能投票", "The owner cannot vote until it is approved"],
+    button: ["去复核", "Review"],
+    screen: Screen::Community("claims?claim=ID"),
 };
 
 const REVIEW_OWNER_CHANGE: Template = Template {
-    wording: Wording {
-        title: [
-            "{} 的业主变更要第二个人复核",
-            "The change of owner for {} needs a second reviewer",
-        ],
-        hint: [
-            "复核通过以后，变更才用于这次表决",
-            "The change applies to this poll only once it is approved",
-        ],
-        screen: Screen::Poll("heirs"),
-        ..REVIEW_LATE_OWNER.wording
-    },
+    title: ["{} 的业主变更要第二个人复核", "The change of owner for {} needs a second reviewer"],
+    hint: [
+        "复核通过以后，变更才用于这次表决",
+        "The change applies to this poll only once it is approved",
+    ],
+    screen: Screen::Poll("heirs"),
     ..REVIEW_LATE_OWNER
 };
 
@@ -56,15 +48,13 @@ const REPEAT_CHECKS: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["{}核验过的业主要重新核验", "Owners who were checked by {} need a new ID check"],
-        hint: [
-            "核验人可能经手过通知单，或者需要回避。请通知这些业主找另一位工作人员核验，或者用纸质选票",
-            "This witness may have handled the slips, or has a conflict of interest. Tell the owners to see another staff member or vote on paper",
-        ],
-        button: ["看是哪些户", "See the flats"],
-        screen: Screen::Poll("homes?mark=hindered"),
-    },
+    title: ["{}核验过的业主要重新核验", "Owners who were checked by {} need a new ID check"],
+    hint: [
+        "核验人可能经手过通知单，或者需要回避。请通知这些业主找另一位工作人员核验，或者用纸质选票",
+        "This witness may have handled the slips, or has a conflict of interest. Tell the owners to see another staff member or vote on paper",
+    ],
+    button: ["看是哪些户", "See the flats"],
+    screen: Screen::Poll("homes?mark=hindered"),
 };
 
 pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
@@ -134,8 +124,8 @@ fn list_review_tasks(ctx: &mut Context<'_>, caller: &AccountId, poll: &Poll) -> 
             None => (REVIEW_OWNER_CHANGE, row.id.to_string()),
         };
         if row.confirmed_by == *caller {
-            template.wording.title = ASK_FOR_REVIEW;
-            template.wording.button = ["查看", "View"];
+            template.title = ASK_FOR_REVIEW;
+            template.button = ["查看", "View"];
         }
 
         let task = template.build().with_subject(&subject);

@@ -7,9 +7,7 @@ use yepiao_election::language::Text;
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlogs::PollBacklogs;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{
-    Area, CHAIR, GROUP, Screen, Stakes, TELLER, Task, Template, Wording,
-};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, TELLER, Task, Template};
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::reports::filing;
 use crate::voting::results::paper_count::counters::Counters;
@@ -23,56 +21,48 @@ const PROPOSE: Template = Template {
     area: Area::Poll,
     roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Teller],
     stakes: Stakes::Vote,
-    wording: Wording {
-        title: ["结果有疑问，请决定怎么处理", "Decide what to do about a result in doubt"],
-        hint: [
-            "一人提出，另一人确认。处理之前，结果不会生效",
-            "One person proposes a ruling and another confirms it. The result cannot become final until then",
-        ],
-        button: ["去处理", "Propose a ruling"],
-        screen: Screen::Poll("result"),
-    },
+    title: ["结果有疑问，请决定怎么处理", "Decide what to do about a result in doubt"],
+    hint: [
+        "一人提出，另一人确认。处理之前，结果不会生效",
+        "One person proposes a ruling and another confirms it. The result cannot become final until then",
+    ],
+    button: ["去处理", "Propose a ruling"],
+    screen: Screen::Poll("result"),
 };
 
 const CONFIRM: Template = Template {
     kind: TaskKind::Todo(Todo::ConfirmRuling),
-    wording: Wording {
-        title: ["有一项处理决定等人确认", "A ruling is waiting for confirmation"],
-        hint: [
-            "要由提出人以外的人确认。两个人的姓名都会公布",
-            "Somebody other than its proposer must confirm it. Both names will be published",
-        ],
-        button: ["去查看", "Review it"],
-        screen: Screen::Poll("result"),
-    },
+    title: ["有一项处理决定等人确认", "A ruling is waiting for confirmation"],
+    hint: [
+        "要由提出人以外的人确认。两个人的姓名都会公布",
+        "Somebody other than its proposer must confirm it. Both names will be published",
+    ],
+    button: ["去查看", "Review it"],
+    screen: Screen::Poll("result"),
     ..PROPOSE
 };
 
 const RECOUNT: Template = Template {
     kind: TaskKind::Todo(Todo::RecountPapers),
-    wording: Wording {
-        title: ["纸质选票重新计票", "Recount the paper ballots"],
-        hint: [
-            "由两个人计票，其中至少一人没有参加第一次计票",
-            "Two people count again. At least one of them must be new to the count",
-        ],
-        button: ["去计票", "Recount"],
-        screen: Screen::Poll("count"),
-    },
+    title: ["纸质选票重新计票", "Recount the paper ballots"],
+    hint: [
+        "由两个人计票，其中至少一人没有参加第一次计票",
+        "Two people count again. At least one of them must be new to the count",
+    ],
+    button: ["去计票", "Recount"],
+    screen: Screen::Poll("count"),
     ..PROPOSE
 };
 
 const CHANGE_COUNTERS: Template = Template {
     kind: TaskKind::Todo(Todo::ChangeCounters),
-    wording: Wording {
-        title: ["没有第二个人能确认合计，请换人计票", "Nobody can confirm the totals"],
-        hint: [
-            "有同事等着确认的，先确认；缺计票人的，请负责人再指定一位",
-            "Confirm any colleague who is waiting for it, or ask the chair to appoint another teller",
-        ],
-        button: ["去换人", "Change the counters"],
-        screen: Screen::Poll("count"),
-    },
+    title: ["没有第二个人能确认合计，请换人计票", "Nobody can confirm the totals"],
+    hint: [
+        "有同事等着确认的，先确认；缺计票人的，请负责人再指定一位",
+        "Confirm any colleague who is waiting for it, or ask the chair to appoint another teller",
+    ],
+    button: ["去换人", "Change the counters"],
+    screen: Screen::Poll("count"),
     ..PROPOSE
 };
 
@@ -81,25 +71,21 @@ const APPOINT_NEWCOMER: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["指定{}参加重新计票", "Appoint {} for the recount"],
-        hint: [
-            "新加入的计票人，要选进这次表决才能计票",
-            "A new teller cannot count until you assign them to this poll",
-        ],
-        button: ["去指定", "Appoint"],
-        screen: Screen::Poll("staff"),
-    },
+    title: ["指定{}参加重新计票", "Appoint {} for the recount"],
+    hint: [
+        "新加入的计票人，要选进这次表决才能计票",
+        "A new teller cannot count until you assign them to this poll",
+    ],
+    button: ["去指定", "Appoint"],
+    screen: Screen::Poll("staff"),
 };
 
 const AWAIT_APPOINTMENT: Template = Template {
     roles: TELLER,
-    wording: Wording {
-        title: ["请负责人指定您参加重新计票", "Ask the chair to appoint you for the recount"],
-        hint: ["指定以后，您才能计票", "You cannot count until then"],
-        button: ["看计票人", "See the tellers"],
-        screen: Screen::Poll("staff"),
-    },
+    title: ["请负责人指定您参加重新计票", "Ask the chair to appoint you for the recount"],
+    hint: ["指定以后，您才能计票", "You cannot count until then"],
+    button: ["看计票人", "See the tellers"],
+    screen: Screen::Poll("staff"),
     ..APPOINT_NEWCOMER
 };
 
@@ -108,15 +94,13 @@ const REVIEW_REJECTIONS: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["请另一个人一起看异议", "Have a second person look at the objections"],
-        hint: [
-            "同事都被移除或重设了密码时，答复“不成立”，结果上会有警示",
-            "The result warns about objections that are rejected when every colleague has been removed or had their password reset",
-        ],
-        button: ["去看异议", "See the objections"],
-        screen: Screen::Poll("objections"),
-    },
+    title: ["请另一个人一起看异议", "Have a second person look at the objections"],
+    hint: [
+        "同事都被移除或重设了密码时，答复“不成立”，结果上会有警示",
+        "The result warns about objections that are rejected when every colleague has been removed or had their password reset",
+    ],
+    button: ["去看异议", "See the objections"],
+    screen: Screen::Poll("objections"),
 };
 
 const NO_COUNTERS: Text = [

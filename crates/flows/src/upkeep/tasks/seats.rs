@@ -6,7 +6,7 @@ use yepiao_election::package::Scope;
 
 use crate::accounts::committee;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
-use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
 use crate::voting::convening::polls::Poll;
 use crate::voting::reports::notices;
 use crate::{Context, Result};
@@ -16,18 +16,16 @@ const ADD_SEATS: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: [
-            "又有空缺：请把应选人数改成 {} 人",
-            "More seats are vacant: change the by-election so that the number of seats is {}",
-        ],
-        hint: [
-            "发布会议公告以后就不能改了，剩下的空缺要再补选一次",
-            "Do this before you announce the meeting, or the other seats will need another by-election",
-        ],
-        button: ["去修改", "Change it"],
-        screen: Screen::Poll("items/edit"),
-    },
+    title: [
+        "又有空缺：请把应选人数改成 {} 人",
+        "More seats are vacant: change the by-election so that the number of seats is {}",
+    ],
+    hint: [
+        "发布会议公告以后就不能改了，剩下的空缺要再补选一次",
+        "Do this before you announce the meeting, or the other seats will need another by-election",
+    ],
+    button: ["去修改", "Change it"],
+    screen: Screen::Poll("items/edit"),
 };
 
 const CORRECT_CALL: Template = Template {
@@ -35,18 +33,16 @@ const CORRECT_CALL: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
-    wording: Wording {
-        title: [
-            "名额改了：请更正《候选人报名通知》",
-            "The number of seats has changed: correct the call for candidates",
-        ],
-        hint: [
-            "打开那份通知，写更正公告，贴在它旁边",
-            "Open that notice, write a correction, and post it beside the original",
-        ],
-        button: ["去更正", "Correct it"],
-        screen: Screen::Poll("notices/write/ID"),
-    },
+    title: [
+        "名额改了：请更正《候选人报名通知》",
+        "The number of seats has changed: correct the call for candidates",
+    ],
+    hint: [
+        "打开那份通知，写更正公告，贴在它旁边",
+        "Open that notice, write a correction, and post it beside the original",
+    ],
+    button: ["去更正", "Correct it"],
+    screen: Screen::Poll("notices/write/ID"),
 };
 
 pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {

@@ -90,12 +90,17 @@ pub(super) struct Template {
     pub(super) area: Area,
     pub(super) roles: &'static [Role],
     pub(super) stakes: Stakes,
-    pub(super) wording: Wording,
+    /// `{}` is a placeholder for a count or a name.
+    pub(super) title: Text,
+    pub(super) hint: Text,
+    pub(super) button: Text,
+    pub(super) screen: Screen,
 }
 
 impl Template {
     pub(super) fn build(self) -> Task {
-        Task::new(self.kind, self.area, self.roles, self.wording).with_stakes(self.stakes)
+        let Self { kind, area, roles, stakes, title, hint, button, screen } = self;
+        Task::new(kind, area, roles, Wording { title, hint, button, screen }).with_stakes(stakes)
     }
 }
 

@@ -9,7 +9,7 @@ use crate::accounts::roles::Role;
 use crate::owners::rolls;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
-use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::upkeep::tasks::{backlogs, poll_words};
 use crate::voting::balloting::team::{self, MemberState};
 use crate::voting::convening::polls::Poll;
@@ -23,24 +23,20 @@ const NAME_TEAM: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
-    wording: Wording {
-        title: ["定下由哪三个人来办", "Choose the team of three"],
-        hint: [
-            "您和两位同事。定一次，后面各步都照这个分工",
-            "Choose two colleagues to work with you on all the later steps",
-        ],
-        button: ["去分工", "Name the team"],
-        screen: Screen::Poll("team"),
-    },
+    title: ["定下由哪三个人来办", "Choose the team of three"],
+    hint: [
+        "您和两位同事。定一次，后面各步都照这个分工",
+        "Choose two colleagues to work with you on all the later steps",
+    ],
+    button: ["去分工", "Name the team"],
+    screen: Screen::Poll("team"),
 };
 
 const AWAIT_MEMBER: Template = Template {
-    wording: Wording {
-        title: ["{}还没有加入", "{} has not joined yet"],
-        hint: ["请对方打开邀请，或者换一个人", "Show them their invitation, or replace them"],
-        button: ["去邀请", "Invite"],
-        screen: Screen::Poll("team"),
-    },
+    title: ["{}还没有加入", "{} has not joined yet"],
+    hint: ["请对方打开邀请，或者换一个人", "Show them their invitation, or replace them"],
+    button: ["去邀请", "Invite"],
+    screen: Screen::Poll("team"),
     ..NAME_TEAM
 };
 
@@ -49,23 +45,18 @@ const ADD_CANVASSERS: Template = Template {
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Nothing,
-    wording: Wording {
-        title: ["请三长帮忙上门", "Add canvassers to visit the homes"],
-        hint: [
-            "发布会议公告以前加入的，公告会写上姓名，不用同事确认",
-            "The meeting notice will name those who join before you announce it, and nobody has to confirm them",
-        ],
-        button: ["去添加三长", "Add canvassers"],
-        screen: Screen::Poll("staff"),
-    },
+    title: ["请三长帮忙上门", "Add canvassers to visit the homes"],
+    hint: [
+        "发布会议公告以前加入的，公告会写上姓名，不用同事确认",
+        "The meeting notice will name those who join before you announce it, and nobody has to confirm them",
+    ],
+    button: ["去添加三长", "Add canvassers"],
+    screen: Screen::Poll("staff"),
 };
 
 const AWAIT_CANVASSERS: Template = Template {
-    wording: Wording {
-        title: ["还有三长没有加入", "Some canvassers have not joined yet"],
-        button: ["去查看", "View"],
-        ..ADD_CANVASSERS.wording
-    },
+    title: ["还有三长没有加入", "Some canvassers have not joined yet"],
+    button: ["去查看", "View"],
     ..ADD_CANVASSERS
 };
 
@@ -74,25 +65,21 @@ const MAKE_OWN_KEY: Template = Template {
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Vote,
-    wording: Wording {
-        title: ["做好您保管的钥匙", "Make your key"],
-        hint: [
-            "用自己的手机或电脑。几个人分开保管的，请聚在一起做",
-            "Use your own phone or computer, and meet any other trustees in one room",
-        ],
-        button: ["去做钥匙", "Make my key"],
-        screen: Screen::Poll("team/key"),
-    },
+    title: ["做好您保管的钥匙", "Make your key"],
+    hint: [
+        "用自己的手机或电脑。几个人分开保管的，请聚在一起做",
+        "Use your own phone or computer, and meet any other trustees in one room",
+    ],
+    button: ["去做钥匙", "Make my key"],
+    screen: Screen::Poll("team/key"),
 };
 
 const USE_OWN_KEY: Template = Template {
     kind: TaskKind::Todo(Todo::UseOwnKey),
-    wording: Wording {
-        title: ["用您的钥匙开票", "Use your key to finish the count"],
-        hint: ["请准备好钥匙文件和口令", "Have your key file and passphrase ready"],
-        button: ["去开票", "Use my key"],
-        screen: Screen::Poll("team/key"),
-    },
+    title: ["用您的钥匙开票", "Use your key to finish the count"],
+    hint: ["请准备好钥匙文件和口令", "Have your key file and passphrase ready"],
+    button: ["去开票", "Use my key"],
+    screen: Screen::Poll("team/key"),
     ..MAKE_OWN_KEY
 };
 
