@@ -68,14 +68,12 @@ fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
             HolidayYear { year, holidays: convert_all(holidays), working_weekends }
         };
 
-        reply::json(
-            200,
-            &ServiceHolidays {
-                missing_year: missing,
-                is_due,
-                entered: entered.into_iter().map(to_view).collect(),
-            },
-        )
+        let view = ServiceHolidays {
+            missing_year: missing,
+            is_due,
+            entered: entered.into_iter().map(to_view).collect(),
+        };
+        reply::json(200, &view)
     })
 }
 

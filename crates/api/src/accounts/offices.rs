@@ -123,10 +123,8 @@ fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> Pendin
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = offices::page(ctx, caller, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(rows, limit, |row| [row.id.to_string()], |row| OfficeView::from(&row)),
-        )
+        let page = Page::new(rows, limit, |row| [row.id.to_string()], |row| OfficeView::from(&row));
+        reply::json(200, &page)
     })
 }
 
@@ -184,10 +182,8 @@ fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = offices::staff_page(ctx, access, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(rows, limit, |row| [row.id.to_string()], OfficeStaffMember::from),
-        )
+        let page = Page::new(rows, limit, |row| [row.id.to_string()], OfficeStaffMember::from);
+        reply::json(200, &page)
     })
 }
 
@@ -238,10 +234,8 @@ fn create_office_invitation(
 ) -> PendingAnswer {
     let service = call.shared_service();
     call.write(body.raw_bytes(), move |ctx, access| {
-        reply::json(
-            201,
-            &Link::new(&service, invite::create_for_office(ctx, access, body.read()?.name)?),
-        )
+        let link = Link::new(&service, invite::create_for_office(ctx, access, body.read()?.name)?);
+        reply::json(201, &link)
     })
 }
 
@@ -258,15 +252,9 @@ fn list_office_invitations(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = invite::office_page(ctx, access, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(
-                rows,
-                limit,
-                |row| [row.id.to_string()],
-                |row| Invitation::new(row, ctx.now),
-            ),
-        )
+        let page =
+            Page::new(rows, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now));
+        reply::json(200, &page)
     })
 }
 
@@ -290,15 +278,13 @@ fn withdraw_office_invitation(
 #[responds(200, "The offices", OfficesAbove)]
 fn list_offices_above(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
-        reply::json(
-            200,
-            &OfficesAbove {
-                offices: offices::list_supervising_offices(ctx, access)?
-                    .iter()
-                    .map(OfficeView::from)
-                    .collect(),
-            },
-        )
+        let view = OfficesAbove {
+            offices: offices::list_supervising_offices(ctx, access)?
+                .iter()
+                .map(OfficeView::from)
+                .collect(),
+        };
+        reply::json(200, &view)
     })
 }
 

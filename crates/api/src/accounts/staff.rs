@@ -272,15 +272,13 @@ fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAns
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let records = invite::page(ctx, access, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(
-                records,
-                limit,
-                |row| [row.id.to_string()],
-                |row| Invitation::new(row, ctx.now),
-            ),
-        )
+        let page = Page::new(
+            records,
+            limit,
+            |row| [row.id.to_string()],
+            |row| Invitation::new(row, ctx.now),
+        );
+        reply::json(200, &page)
     })
 }
 

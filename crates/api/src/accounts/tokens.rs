@@ -107,10 +107,8 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
-    reply::json(
-        200,
-        &Page::new(tokens, limit, |listed| [listed.token.id.to_string()], ProgramToken::from),
-    )
+    let page = Page::new(tokens, limit, |listed| [listed.token.id.to_string()], ProgramToken::from);
+    reply::json(200, &page)
 }
 
 /// Create an API token.

@@ -208,15 +208,13 @@ fn list_take_downs(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAns
         let limit = query.fetch_limit()?;
         let [before] = query.after_key()?;
         let rows = listing::list_page(ctx, access, &before, limit)?;
-        reply::json(
-            200,
-            &Page::new(
-                rows,
-                limit,
-                |(mark, _)| [mark.row.id.to_string()],
-                |(mark, name)| TakeDownItem::new(mark, name),
-            ),
-        )
+        let page = Page::new(
+            rows,
+            limit,
+            |(mark, _)| [mark.row.id.to_string()],
+            |(mark, name)| TakeDownItem::new(mark, name),
+        );
+        reply::json(200, &page)
     })
 }
 
@@ -245,18 +243,16 @@ async fn read_taken_down_text(call: StaffCall, path: PathParams<TakeDownPath>) -
             .transpose()?
             .unwrap_or_default();
         let Original { title, text, annexes, frozen, .. } = original;
-        reply::json(
-            200,
-            &TakenDownText {
-                title,
-                text,
-                annexes: convert_all(&annexes),
-                frozen,
-                taken_by,
-                reason,
-                readers,
-            },
-        )
+        let view = TakenDownText {
+            title,
+            text,
+            annexes: convert_all(&annexes),
+            frozen,
+            taken_by,
+            reason,
+            readers,
+        };
+        reply::json(200, &view)
     });
     Ok(reply::send(reply_future.await?))
 }

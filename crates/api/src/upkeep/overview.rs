@@ -407,13 +407,11 @@ fn show_summary(call: StaffCall<OfficeAccess>, query: QueryParams<SummaryQuery>)
         let rows = includes_figures
             .then(|| overview::page(ctx, access, None, "", i64::MAX))
             .transpose()?;
-        reply::json(
-            200,
-            &OverviewSummary {
-                estates: community_count,
-                figures: rows.as_deref().map(compute_figures),
-            },
-        )
+        let view = OverviewSummary {
+            estates: community_count,
+            figures: rows.as_deref().map(compute_figures),
+        };
+        reply::json(200, &view)
     })
 }
 

@@ -142,14 +142,7 @@ impl CommunityAccess {
             roles.retain(|role| caller_roles.contains(role) || !assigned_roles.contains(role));
         }
 
-        Ok(Self {
-            caller: self.caller.clone(),
-            community: self.community.clone(),
-            permission: self.permission,
-            roles,
-            buildings: self.buildings.clone(),
-            is_office_staff: self.is_office_staff,
-        })
+        Ok(Self { roles, ..self.clone() })
     }
 
     /// Whether the caller has one of these roles and is appointed to it in a poll.

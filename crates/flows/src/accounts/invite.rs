@@ -59,6 +59,22 @@ struct NewLink<'d> {
     ttl_days: i64,
 }
 
+impl<'d> NewLink<'d> {
+    fn new(role: Grant, invited_by: Option<&'d AccountId>) -> Self {
+        Self {
+            community: None,
+            office: None,
+            role,
+            account: None,
+            buildings: "[]".into(),
+            property_staff: false,
+            invited_by,
+            name: None,
+            ttl_days: ROLE_LINK_TTL_DAYS,
+        }
+    }
+}
+
 fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLink> {
     let secret = token::generate(ctx.rng);
     let expires_at = ctx.now + TimeDelta::days(draft.ttl_days);
@@ -122,25 +138,15 @@ pub(crate) fn create_role_link(
     let name = validate_name(offer.name)?;
     let draft = NewLink {
         community: Some(community),
-        office: None,
-        role: Grant::Role(offer.role),
-        account: None,
         buildings,
         property_staff: offer.property_staff,
-        invited_by,
         name,
-        ttl_days: ROLE_LINK_TTL_DAYS,
+        ..NewLink::new(Grant::Role(offer.role), invited_by)
     };
     let link = create_link(ctx, draft)?;
 
-    audit::record(
-        ctx,
-        community,
-        invited_by,
-        Action::Invited,
-        &link.id,
-        &[("role", offer.role.as_str().into())],
-    )?;
+    let details = [("role", offer.role.as_str().into())];
+    audit::record(ctx, community, invited_by, Action::Invited, &link.id, &details)?;
     Ok(link)
 }
 
@@ -167,24 +173,14 @@ pub fn create_for_company(
 
     let draft = NewLink {
         community: Some(access.community()),
-        office: None,
-        role: Grant::PropertyCompany,
-        account: None,
-        buildings: "[]".into(),
         property_staff: true,
-        invited_by: Some(&access.caller().account),
         name: validate_name(name)?,
-        ttl_days: ROLE_LINK_TTL_DAYS,
+        ..NewLink::new(Grant::PropertyCompany, Some(&access.caller().account))
     };
     let link = create_link(ctx, draft)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::Invited,
-        &link.id,
-        &[("role", Grant::PropertyCompany.as_str().into())],
-    )?;
+    let details = [("role", Grant::PropertyCompany.as_str().into())];
+    audit::record_in_community(ctx, access, Action::Invited, &link.id, &details)?;
     Ok(link)
 }
 
@@ -200,15 +196,9 @@ pub fn create_for_office(
     let office = &access.office().id;
     let by = Some(&access.caller().account);
     let draft = NewLink {
-        community: None,
         office: Some(office),
-        role: Grant::Role(Role::Supervisor),
-        account: None,
-        buildings: "[]".into(),
-        property_staff: false,
-        invited_by: by,
         name: validate_name(name)?,
-        ttl_days: ROLE_LINK_TTL_DAYS,
+        ..NewLink::new(Grant::Role(Role::Supervisor), by)
     };
     let link = create_link(ctx, draft)?;
 
@@ -237,13 +227,7 @@ pub fn withdraw_from_office(
         return Err(Error::NotFound);
     }
 
-    audit::record_in_service(
-        ctx,
-        Some(&access.caller().account),
-        Action::InvitationWithdrawn,
-        id,
-        &[],
-    )
+    audit::record_for_caller(ctx, access.caller(), Action::InvitationWithdrawn, id, &[])
 }
 
 /// Creates a password reset link for a member of an office's staff.
@@ -262,13 +246,7 @@ pub fn create_office_reset(
     }
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
-    audit::record_in_service(
-        ctx,
-        Some(&access.caller().account),
-        Action::ResetMade,
-        account_id,
-        &[],
-    )?;
+    audit::record_for_caller(ctx, access.caller(), Action::ResetMade, account_id, &[])?;
     Ok(link)
 }
 
@@ -314,18 +292,7 @@ pub fn create_from_cli(
 ) -> Result<InvitationLink> {
     match (community, role) {
         (None, None) => {
-            let empty_list = || "[]".to_owned();
-            let draft = NewLink {
-                community: None,
-                office: None,
-                role: Grant::Operator,
-                account: None,
-                buildings: empty_list(),
-                property_staff: false,
-                invited_by: None,
-                name: None,
-                ttl_days: ROLE_LINK_TTL_DAYS,
-            };
+            let draft = NewLink::new(Grant::Operator, None);
             let link = create_link(ctx, draft)?;
 
             let details = [("role", Grant::Operator.as_str().into())];
@@ -414,15 +381,9 @@ fn create_reset_link(
     sign_in_log::record(ctx, Some(account_id), SignInEvent::ResetLink, &Origin::default(), None)?;
 
     let draft = NewLink {
-        community: None,
-        office: None,
-        role: Grant::Reset,
         account: Some(account_id),
-        buildings: "[]".into(),
-        property_staff: false,
-        invited_by: invited_by.map(|caller| &caller.account),
-        name: None,
         ttl_days: RESET_LINK_TTL_DAYS,
+        ..NewLink::new(Grant::Reset, invited_by.map(|caller| &caller.account))
     };
     create_link(ctx, draft)
 }

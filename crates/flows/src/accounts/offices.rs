@@ -70,7 +70,7 @@ pub fn create(
     office::add(ctx.conn, &row)?;
 
     let details = [("district", row.district_id.as_deref().into())];
-    audit::record_in_service(ctx, Some(&caller.account), Action::OfficeCreated, &row.id, &details)?;
+    audit::record_for_caller(ctx, caller, Action::OfficeCreated, &row.id, &details)?;
     Ok(row)
 }
 
@@ -99,13 +99,7 @@ pub fn update(
     }
 
     let details = [("district", row.district_id.as_deref().into())];
-    audit::record_in_service(
-        ctx,
-        Some(&access.caller().account),
-        Action::OfficeChanged,
-        &row.id,
-        &details,
-    )?;
+    audit::record_for_caller(ctx, access.caller(), Action::OfficeChanged, &row.id, &details)?;
     Ok(Office { version: version.saturating_add(1), ..row })
 }
 
@@ -160,13 +154,8 @@ pub fn remove_staff(
     }
 
     let by = Some(&access.caller().account);
-    audit::record_in_service(
-        ctx,
-        by,
-        Action::RoleRemoved,
-        account,
-        &[("office", id.as_str().into())],
-    )
+    let details = [("office", id.as_str().into())];
+    audit::record_in_service(ctx, by, Action::RoleRemoved, account, &details)
 }
 
 /// The offices whose staff supervise a community: its subdistrict office, then its district.
@@ -239,13 +228,8 @@ pub fn assign_community(
     }
 
     community::set_office(ctx.conn, &community.id, street)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::OfficeAssigned,
-        &community.id,
-        &[("office", street.map(OfficeId::as_str).into())],
-    )
+    let details = [("office", street.map(OfficeId::as_str).into())];
+    audit::record_in_community(ctx, access, Action::OfficeAssigned, &community.id, &details)
 }
 
 pub(crate) fn require_subdistrict_office() -> Error {

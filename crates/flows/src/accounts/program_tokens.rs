@@ -137,17 +137,12 @@ pub fn create(
     };
     program_token::add(ctx.conn, &row)?;
 
-    audit::record_in_service(
-        ctx,
-        Some(&caller.account),
-        Action::TokenCreated,
-        &row.id,
-        &[
-            ("read_only", (input.scope == TokenScope::ReadOnly).into()),
-            ("scopes", list_scopes(input.scope).iter().map(|scope| scope.as_str()).collect()),
-            ("expires_at", input.expires_at.map(Timestamp::as_millis).into()),
-        ],
-    )?;
+    let details = [
+        ("read_only", (input.scope == TokenScope::ReadOnly).into()),
+        ("scopes", list_scopes(input.scope).iter().map(|scope| scope.as_str()).collect()),
+        ("expires_at", input.expires_at.map(Timestamp::as_millis).into()),
+    ];
+    audit::record_for_caller(ctx, caller, Action::TokenCreated, &row.id, &details)?;
     Ok(Ok((row.id, secret)))
 }
 
@@ -284,5 +279,5 @@ pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &ProgramTokenId) -> Re
     }
 
     store::accounts::session::end_by_credential(ctx.conn, &row.account_id, id)?;
-    audit::record_in_service(ctx, Some(&caller.account), Action::TokenRevoked, id, &[])
+    audit::record_for_caller(ctx, caller, Action::TokenRevoked, id, &[])
 }

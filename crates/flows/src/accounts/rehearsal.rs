@@ -56,14 +56,8 @@ pub(crate) fn remove_role(
         if !membership::remove(ctx.conn, &id, account, member.role, member.version)? {
             return Err(Refusal::Stale.into());
         }
-        audit::record(
-            ctx,
-            &id,
-            by,
-            Action::RoleRemoved,
-            account,
-            &[("role", member.role.as_str().into())],
-        )?;
+        let details = [("role", member.role.as_str().into())];
+        audit::record(ctx, &id, by, Action::RoleRemoved, account, &details)?;
     }
 
     // A rehearsal needs a chair. Otherwise nobody could end it or start another one.

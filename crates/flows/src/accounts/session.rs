@@ -146,13 +146,7 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     // Sign-in takes the same lock, so it cannot open a session for a browser that is being removed.
     account::lock(ctx.conn, &caller.account)?;
     end_all_but_own(ctx, caller, SessionEndReason::SignedOut)?;
-    audit::record_in_service(
-        ctx,
-        Some(&caller.account),
-        Action::OtherSessionsEnded,
-        &caller.account,
-        &[],
-    )
+    audit::record_for_caller(ctx, caller, Action::OtherSessionsEnded, &caller.account, &[])
 }
 
 /// Ends the caller's other sessions, and forgets their other browsers.
@@ -190,12 +184,6 @@ pub fn change_password(
 
     account::set_password_hash(ctx.conn, &caller.account, password)?;
     end_all_but_own(ctx, caller, SessionEndReason::PasswordChanged)?;
-    audit::record_in_service(
-        ctx,
-        Some(&caller.account),
-        Action::PasswordChanged,
-        &caller.account,
-        &[],
-    )?;
+    audit::record_for_caller(ctx, caller, Action::PasswordChanged, &caller.account, &[])?;
     Ok(Ok(()))
 }

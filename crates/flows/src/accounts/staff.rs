@@ -87,13 +87,8 @@ pub fn assign_buildings(
         return Err(Refusal::Stale.into());
     }
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::BuildingsAssigned,
-        account,
-        &[("buildings", buildings.into())],
-    )?;
+    let details = [("buildings", buildings.into())];
+    audit::record_in_community(ctx, access, Action::BuildingsAssigned, account, &details)?;
     rehearsal::assign_buildings(ctx, access, account, &json)?;
     find_membership(ctx, access, account, role)
 }
@@ -133,13 +128,8 @@ pub fn remove(
 
     // Write the audit entry before counting the chairs. It locks the audit chain, so concurrent
     // removals are serialized.
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::RoleRemoved,
-        account,
-        &[("role", role.as_str().into())],
-    )?;
+    let details = [("role", role.as_str().into())];
+    audit::record_in_community(ctx, access, Action::RoleRemoved, account, &details)?;
     if role == Role::Chair && membership::count(ctx.conn, access.community(), role)? < 2 {
         return Err(Refusal::LastChair.into());
     }
@@ -167,13 +157,8 @@ pub fn read_phone(
     }
 
     let row = account::by_id(ctx.conn, account)?.ok_or(Error::NotFound)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtContact,
-        account,
-        &[("purpose", purpose.into())],
-    )?;
+    let details = [("purpose", purpose.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtContact, account, &details)?;
 
     let Some(sealed) = row.phone else { return Ok(None) };
     Ok(Some(ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?))

@@ -203,6 +203,14 @@ pub fn buildings(names: &[String]) -> Result<Vec<String>, Refusal> {
     Ok(unique_names)
 }
 
+/// Gives a field error the JSON pointer of an array element. Other refusals are unchanged.
+pub(crate) fn attach_json_pointer(pointer: String, refusal: Refusal) -> Error {
+    match refusal {
+        Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
+        other => other.into(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

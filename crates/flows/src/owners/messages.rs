@@ -109,8 +109,13 @@ pub struct NewMessage<'m> {
 impl<'m> NewMessage<'m> {
     /// Builds a message that has no template values. Its stored row does not reveal the recipient.
     pub(crate) const fn without_values(kind: Kind, phone: Option<&'m str>) -> Self {
+        Self::about(Topic::Standard(kind), phone)
+    }
+
+    /// Like [`Self::without_values`], for any topic.
+    pub(crate) const fn about(kind: Topic, phone: Option<&'m str>) -> Self {
         Self {
-            kind: Topic::Standard(kind),
+            kind,
             phone,
             values: &[],
             recipient: None,
@@ -158,14 +163,7 @@ pub(crate) fn notify_of_decision(
 ) -> Result<()> {
     if let Some(phone) = find_mobile(contact).map(Zeroizing::new) {
         let kind = Topic::Decision(decision);
-        let new = NewMessage {
-            kind,
-            phone: Some(phone.as_str()),
-            values,
-            recipient: None,
-            not_before: Timestamp::EPOCH,
-            expires_at: None,
-        };
+        let new = NewMessage { values, ..NewMessage::about(kind, Some(phone.as_str())) };
         queue_all(ctx, community_id, &[new])?;
     }
     Ok(())

@@ -9,13 +9,7 @@ use crate::owners::sms_budget::{self, Share};
 /// be erased.
 pub fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     access::require_operator(caller)?;
-    audit::record_in_service(
-        ctx,
-        Some(&caller.account),
-        Action::MessageTried,
-        &caller.account,
-        &[],
-    )?;
+    audit::record_for_caller(ctx, caller, Action::MessageTried, &caller.account, &[])?;
     sms_budget::spend(ctx, Share::Operator)
 }
 

@@ -215,7 +215,7 @@ pub fn set_limit(
     }
 
     let details = [("limit", name.as_str().into()), ("amount", amount.into())];
-    audit::record_in_service(ctx, Some(&caller.account), Action::LimitSet, scope, &details)
+    audit::record_for_caller(ctx, caller, Action::LimitSet, scope, &details)
 }
 
 /// Identifies who is close to a limit.

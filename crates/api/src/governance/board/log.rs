@@ -81,10 +81,8 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
         let leaves =
             board_log.leaves.iter().map(|leaf| column::to_jcs("a leaf of the board", leaf));
         let leaves = leaves.collect::<Result<_, _>>().map_err(Error::Internal)?;
-        reply::json(
-            200,
-            &BoardLeaves { head: BoardCheckpoint::new(ctx, &community, &board_log)?, leaves },
-        )
+        let view = BoardLeaves { head: BoardCheckpoint::new(ctx, &community, &board_log)?, leaves };
+        reply::json(200, &view)
     })
 }
 

@@ -227,10 +227,9 @@ fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> Pe
         let BoardWords { text } = body.read()?;
         let found =
             Person::default().find_in(&text).into_iter().filter_map(|(_, bytes)| text.get(bytes));
-        reply::json(
-            200,
-            &BoardPreview { numbers: found.take(MAX_NUMBERS_SHOWN).map(str::to_owned).collect() },
-        )
+        let view =
+            BoardPreview { numbers: found.take(MAX_NUMBERS_SHOWN).map(str::to_owned).collect() };
+        reply::json(200, &view)
     })
 }
 
@@ -265,18 +264,16 @@ fn show_board_defaults(call: StaffCall) -> PendingAnswer {
         let adopted_rules = duties::find_unposted_rules(ctx, &community.id)?
             .map(|(title, text)| AdoptedRules { title, text });
 
-        reply::json(
-            200,
-            &BoardDefaults {
-                signer,
-                last_accounts,
-                due_accounts,
-                works,
-                relayed,
-                street_signature,
-                adopted_rules,
-            },
-        )
+        let view = BoardDefaults {
+            signer,
+            last_accounts,
+            due_accounts,
+            works,
+            relayed,
+            street_signature,
+            adopted_rules,
+        };
+        reply::json(200, &view)
     })
 }
 

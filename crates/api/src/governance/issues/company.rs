@@ -39,10 +39,8 @@ fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingA
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = company::list_accounts(ctx, access, &after, limit)?;
-        reply::json(
-            200,
-            &Page::new(rows, limit, |row| [row.id.to_string()], CompanyStaffMember::from),
-        )
+        let page = Page::new(rows, limit, |row| [row.id.to_string()], CompanyStaffMember::from);
+        reply::json(200, &page)
     })
 }
 

@@ -113,10 +113,9 @@ fn list_public_issues(
         )?;
 
         let page = build_issue_page(ctx, rows, limit, PublicIssue::from)?;
-        reply::json(
-            200,
-            &PublicIssues { page, count: issues::count_issues(ctx, &community, list)?.into() },
-        )
+        let view =
+            PublicIssues { page, count: issues::count_issues(ctx, &community, list)?.into() };
+        reply::json(200, &view)
     })
 }
 

@@ -135,10 +135,9 @@ fn answer_comment(
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
         let NewListCommentAnswer { adopted, reason, summary } = body.read()?;
         let input = AnswerInput { is_adopted: adopted, reason, summary };
-        reply::json(
-            200,
-            &ListComment::from(comments::answer_comment(ctx, access, &list, path.comment, &input)?),
-        )
+        let view =
+            ListComment::from(comments::answer_comment(ctx, access, &list, path.comment, &input)?);
+        reply::json(200, &view)
     })
 }
 

@@ -348,10 +348,8 @@ fn list_households(
             Some(words) => entry::search_households(ctx, access, &list, &words)?,
             None => entry::list_households(ctx, access, &list)?,
         };
-        reply::json(
-            200,
-            &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) },
-        )
+        let view = ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) };
+        reply::json(200, &view)
     })
 }
 
@@ -380,10 +378,8 @@ fn enter_line(
 
         let household = household.into();
         let receipt = receipt.map(ListReceipt::from);
-        reply::json(
-            200,
-            &LineEntryResult { id, counts, told: is_owner_notified, household, receipt },
-        )
+        let view = LineEntryResult { id, counts, told: is_owner_notified, household, receipt };
+        reply::json(200, &view)
     })
 }
 
@@ -395,10 +391,9 @@ fn enter_line(
 async fn list_lines(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_value(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;
-        reply::json(
-            200,
-            &ListLines { items: convert_all(lines::load_and_log_access(ctx, access, &list)?) },
-        )
+        let view =
+            ListLines { items: convert_all(lines::load_and_log_access(ctx, access, &list)?) };
+        reply::json(200, &view)
     });
     Ok(reply::send(reply_future.await?))
 }

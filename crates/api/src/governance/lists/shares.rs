@@ -126,16 +126,14 @@ fn save_list_shares(
     call.write(body.raw_bytes(), move |ctx, access| {
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
         let NewListShares { amount, payers } = body.read()?;
-        reply::json(
-            200,
-            &PublicListShares::from(shares::save_shares(
-                ctx,
-                access,
-                &list,
-                amount,
-                convert_all(payers),
-            )?),
-        )
+        let view = PublicListShares::from(shares::save_shares(
+            ctx,
+            access,
+            &list,
+            amount,
+            convert_all(payers),
+        )?);
+        reply::json(200, &view)
     })
 }
 
@@ -147,9 +145,8 @@ fn save_list_shares(
 fn show_public_list_shares(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        reply::json(
-            200,
-            &PublicListShares::from(shares::find_summary(ctx, &list)?.ok_or(Error::NotFound)?),
-        )
+        let view =
+            PublicListShares::from(shares::find_summary(ctx, &list)?.ok_or(Error::NotFound)?);
+        reply::json(200, &view)
     })
 }

@@ -198,10 +198,9 @@ fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAns
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         let petitions = initiator::list_own_petitions(ctx, &path.community, &pass)?;
-        reply::json(
-            200,
-            &OwnPetitions { items: PetitionView::list(ctx, &petitions, ViewerRole::Initiator)? },
-        )
+        let view =
+            OwnPetitions { items: PetitionView::list(ctx, &petitions, ViewerRole::Initiator)? };
+        reply::json(200, &view)
     })
 }
 

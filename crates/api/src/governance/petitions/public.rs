@@ -208,15 +208,13 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
 
         let public_petitions = petitions::list_public(ctx, &path.community)?;
         let items = PetitionView::list(ctx, &public_petitions, ViewerRole::Anybody)?;
-        reply::json(
-            200,
-            &PublicPetitions {
-                items,
-                kinds,
-                has_roll: entitled_totals.is_some(),
-                open_days: opening::OPEN_DAYS,
-            },
-        )
+        let view = PublicPetitions {
+            items,
+            kinds,
+            has_roll: entitled_totals.is_some(),
+            open_days: opening::OPEN_DAYS,
+        };
+        reply::json(200, &view)
     })
 }
 

@@ -36,10 +36,9 @@ fn list_petitions(call: StaffCall) -> PendingAnswer {
         let petitions = supervision::list_visible_petitions(ctx, access)?;
         let may_read_names = supervision::may_read_names(access);
         let viewer = if may_read_names { ViewerRole::Supervisor } else { ViewerRole::Anybody };
-        reply::json(
-            200,
-            &StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names },
-        )
+        let view =
+            StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names };
+        reply::json(200, &view)
     })
 }
 

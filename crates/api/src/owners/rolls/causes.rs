@@ -130,10 +130,8 @@ pub(super) fn save_batch(
 ) -> Result<Reply> {
     decide_batch::save(ctx, access, import, version, batch)?;
     let id = batch.id().to_owned();
-    reply::json(
-        201,
-        &BulkDecisionResult { id, rows: batch.row_count(), waiting: batch.pending_count() },
-    )
+    let view = BulkDecisionResult { id, rows: batch.row_count(), waiting: batch.pending_count() };
+    reply::json(201, &view)
 }
 
 /// Query parameters for listing the causes of an import's problems.
@@ -231,15 +229,13 @@ async fn list_causes(
         });
 
         let taken = preview.taken.chunk_by(|first, second| first.at == second.at).count();
-        reply::json(
-            200,
-            &ImportCauses {
-                waiting: waiting_rows.len(),
-                held: preview.held.len(),
-                taken,
-                causes: causes.collect(),
-            },
-        )
+        let view = ImportCauses {
+            waiting: waiting_rows.len(),
+            held: preview.held.len(),
+            taken,
+            causes: causes.collect(),
+        };
+        reply::json(200, &view)
     })
     .await
 }

@@ -154,18 +154,16 @@ fn build_page(diff: &import_changes::ImportChanges, selection: &Selection) -> Re
     let shows_effects = kind.is_none() && range.offset == 0;
     let to_view =
         |effects: Option<Effects>| effects.filter(|_| shows_effects).map(RollEffects::from);
-    reply::json(
-        200,
-        &ImportChanges {
-            base: diff.base().map(ToString::to_string),
-            units_before: diff.units_before,
-            added: count("added"),
-            removed: count("removed"),
-            changed: count("changed"),
-            effects: to_view(diff.effects),
-            effects_keeping_others: to_view(diff.effects_keeping_others),
-            warnings: diff.kept_units.iter().map(ImportWarning::from).collect(),
-            page,
-        },
-    )
+    let view = ImportChanges {
+        base: diff.base().map(ToString::to_string),
+        units_before: diff.units_before,
+        added: count("added"),
+        removed: count("removed"),
+        changed: count("changed"),
+        effects: to_view(diff.effects),
+        effects_keeping_others: to_view(diff.effects_keeping_others),
+        warnings: diff.kept_units.iter().map(ImportWarning::from).collect(),
+        page,
+    };
+    reply::json(200, &view)
 }

@@ -405,10 +405,8 @@ fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer 
         let [after] = page.after_key()?;
         let records = import::page(ctx, access, &after, limit)?;
 
-        reply::json(
-            200,
-            &Page::new(records, limit, |row| [row.id.to_string()], ImportListItem::from),
-        )
+        let page = Page::new(records, limit, |row| [row.id.to_string()], ImportListItem::from);
+        reply::json(200, &page)
     })
 }
 

@@ -183,10 +183,8 @@ async fn show_question(
 
         let at = question.at.into();
         let count = questions.len();
-        reply::json(
-            200,
-            &ImportQuestion { cause: cause.id, at, skipped, count, rows, following, answers },
-        )
+        let view = ImportQuestion { cause: cause.id, at, skipped, count, rows, following, answers };
+        reply::json(200, &view)
     })
     .await
 }

@@ -207,10 +207,8 @@ fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer
         }
 
         let reason = version::reason(ctx, &row)?;
-        reply::json(
-            200,
-            &RollVersionDetails { version: RollVersion::from_row(&row)?, findings, reason },
-        )
+        let view = RollVersionDetails { version: RollVersion::from_row(&row)?, findings, reason };
+        reply::json(200, &view)
     })
 }
 

@@ -191,16 +191,14 @@ fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
         let community = &status.community_id;
         let poll = &PollId::new(&status.poll_id);
         let stage = demo::load_stage(ctx, poll)?;
-        reply::json(
-            200,
-            &TourStatus {
-                community,
-                poll,
-                stage,
-                busy: status.job.is_some(),
-                failed: status.failure.as_ref(),
-            },
-        )
+        let view = TourStatus {
+            community,
+            poll,
+            stage,
+            busy: status.job.is_some(),
+            failed: status.failure.as_ref(),
+        };
+        reply::json(200, &view)
     })
 }
 

@@ -21,6 +21,7 @@ use yepiao_store::ids::Entity;
 use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::{self as store, Connection, StoreError, text_enum};
 
+use crate::accounts::access::Caller;
 use crate::{CommunityAccess, Context, OptionExt, Result};
 
 /// The audit log chain for actions that belong to no community.
@@ -64,6 +65,17 @@ pub fn record(
     details: &[(&str, Value)],
 ) -> Result<()> {
     append(ctx, Some(community), account, action, object, details)
+}
+
+/// Appends an entry for a signed-in caller's action to the service's chain.
+pub(crate) fn record_for_caller(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    action: Action,
+    object: &str,
+    details: &[(&str, Value)],
+) -> Result<()> {
+    record_in_service(ctx, Some(&caller.account), action, object, details)
 }
 
 /// Appends an entry to the service's chain.

@@ -82,14 +82,8 @@ pub(super) fn set_role(
             granted_at: ctx.now,
         };
         membership::add(ctx.conn, &row)?;
-        audit::record(
-            ctx,
-            community,
-            actor,
-            Action::RolePassedOn,
-            account,
-            &[("role", role.as_str().into())],
-        )?;
+        let details = [("role", role.as_str().into())];
+        audit::record(ctx, community, actor, Action::RolePassedOn, account, &details)?;
     }
 
     for old in current_roles.into_iter().filter(|old| Some(old.role) != role) {

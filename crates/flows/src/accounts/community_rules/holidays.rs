@@ -190,13 +190,7 @@ pub fn enter_year(
 
     let days = column::to_json(DAYS_COLUMN, &check_days(year, input)?)?;
     // The entry locks the service's log, so that two operators do not write at once.
-    audit::record_in_service(
-        ctx,
-        Some(&caller.account),
-        Action::HolidaysEntered,
-        &year.to_string(),
-        &[],
-    )?;
+    audit::record_for_caller(ctx, caller, Action::HolidaysEntered, &year.to_string(), &[])?;
     holiday_year::set(ctx.conn, year.into(), &days)?;
 
     // Around New Year, the days can contradict those of the neighbouring year. The error undoes the

@@ -138,13 +138,8 @@ pub fn save_community_rules(
     community_rule::set(ctx.conn, &community.id, &column::to_json(CHANGES_COLUMN, &saved)?)?;
 
     let keys: Vec<&str> = saved.iter().map(|change| change.key.as_str()).collect();
-    audit::record_in_community(
-        ctx,
-        access,
-        Entry::CommunityChanged,
-        &community.id,
-        &[("chosen", keys.into())],
-    )
+    let details = [("chosen", keys.into())];
+    audit::record_in_community(ctx, access, Entry::CommunityChanged, &community.id, &details)
 }
 
 /// Loads the saved changes. A rehearsal without any inherits those of its real community.

@@ -187,14 +187,8 @@ pub fn post_entry(
     board_mark::date_in_community(ctx.conn, community_id, ctx.now)?;
     board::add(ctx.conn, &row, &content_json)?;
     request_time_stamp(ctx, community_id)?;
-    audit::record(
-        ctx,
-        community_id,
-        account,
-        Action::BoardPosted,
-        &row.id,
-        &[("digest", row.digest.as_str().into())],
-    )?;
+    let details = [("digest", row.digest.as_str().into())];
+    audit::record(ctx, community_id, account, Action::BoardPosted, &row.id, &details)?;
     Ok(PostedEntry { row, content: Some(content), corrected_by: None })
 }
 

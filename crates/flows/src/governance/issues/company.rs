@@ -36,13 +36,8 @@ pub fn remove_account(
     if !company_staff::remove(ctx.conn, access.community(), account)? {
         return Err(Error::NotFound);
     }
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::RoleRemoved,
-        account,
-        &[("role", Grant::PropertyCompany.as_str().into())],
-    )
+    let details = [("role", Grant::PropertyCompany.as_str().into())];
+    audit::record_in_community(ctx, access, Action::RoleRemoved, account, &details)
 }
 
 /// The communities in which the caller works for the property company.

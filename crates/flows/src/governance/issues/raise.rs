@@ -109,14 +109,8 @@ pub fn submit_issue(
 
     issue::add(ctx.conn, &row)?;
     raisers::link_statement(ctx, community_id, StatementKind::Issue, &row.id, &statement.person)?;
-    audit::record(
-        ctx,
-        community_id,
-        None,
-        Action::IssueRaised,
-        &row.id,
-        &[("number", row.number.into())],
-    )?;
+    let details = [("number", row.number.into())];
+    audit::record(ctx, community_id, None, Action::IssueRaised, &row.id, &details)?;
     Ok((row.number, secret))
 }
 

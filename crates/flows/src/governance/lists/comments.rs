@@ -96,13 +96,8 @@ pub fn load_and_log_access(
 ) -> Result<Vec<Comment>> {
     let comments = load_originals(ctx, list)?;
     if !comments.is_empty() {
-        trace::log_action(
-            ctx,
-            access,
-            list,
-            Action::LookedAtLines,
-            &[("what", "comments".into())],
-        )?;
+        let details = [("what", "comments".into())];
+        trace::log_action(ctx, access, list, Action::LookedAtLines, &details)?;
     }
     Ok(comments)
 }

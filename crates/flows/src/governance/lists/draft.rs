@@ -253,8 +253,5 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
 
 /// Validates a single-line text like [`fields::line`], for a field inside an array.
 fn validate_line(pointer: String, text: &str, max_len: usize) -> Result<String> {
-    fields::line("", text, max_len).map_err(|refusal| match refusal {
-        Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
-        other => other.into(),
-    })
+    fields::line("", text, max_len).map_err(|refusal| fields::attach_json_pointer(pointer, refusal))
 }

@@ -187,13 +187,8 @@ pub fn enter_line(
     let append_outcome = lines::append_response(ctx, list, voter, new_line)?;
     let mut is_owner_notified = false;
     if append_outcome.is_new {
-        trace::log_action(
-            ctx,
-            access,
-            list,
-            Action::LineEntered,
-            &[("line", append_outcome.id.as_str().into())],
-        )?;
+        let details = [("line", append_outcome.id.as_str().into())];
+        trace::log_action(ctx, access, list, Action::LineEntered, &details)?;
         is_owner_notified = trace::notify_owner(ctx, list, voter)?;
     }
 

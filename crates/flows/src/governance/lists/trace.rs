@@ -71,17 +71,8 @@ fn notify_holders(
     phones.sort_unstable();
     phones.dedup();
 
-    let new_messages: Vec<NewMessage<'_>> = phones
-        .into_iter()
-        .map(|phone| NewMessage {
-            kind,
-            phone: Some(phone),
-            values: &[],
-            recipient: None,
-            not_before: Timestamp::EPOCH,
-            expires_at: None,
-        })
-        .collect();
+    let new_messages: Vec<NewMessage<'_>> =
+        phones.into_iter().map(|phone| NewMessage::about(kind, Some(phone))).collect();
     Ok(!new_messages.is_empty()
         && !messages::queue_all(ctx, &list.row.community_id, &new_messages)?.is_empty())
 }

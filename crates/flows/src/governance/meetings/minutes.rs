@@ -13,7 +13,7 @@ use crate::base::fields::invalid_field;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
-use crate::governance::meetings::plan::{MAX_AGENDA_ITEMS, attach_json_pointer};
+use crate::governance::meetings::plan::MAX_AGENDA_ITEMS;
 use crate::governance::meetings::{
     LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date,
     load_meeting, load_term_in_office, lock_meeting, save_and_log,
@@ -39,8 +39,9 @@ fn check_resolution(
     members: &[Attendee],
     law: &Law,
 ) -> Result<Resolution> {
-    let text = fields::text("text", &resolution.text, MAX_RESOLUTION_LEN)
-        .map_err(|refusal| attach_json_pointer(format!("/resolutions/{index}/text"), refusal))?;
+    let text = fields::text("text", &resolution.text, MAX_RESOLUTION_LEN).map_err(|refusal| {
+        fields::attach_json_pointer(format!("/resolutions/{index}/text"), refusal)
+    })?;
 
     let check_voters = |ids: &[String], field: &str| {
         let voters = members
@@ -197,13 +198,8 @@ pub fn add_scan(
             upload,
             None,
         )?;
-        audit::record_in_community(
-            ctx,
-            access,
-            Action::DocumentAdded,
-            id,
-            &[("file", file.id.as_str().into()), ("digest", digest.into())],
-        )?;
+        let details = [("file", file.id.as_str().into()), ("digest", digest.into())];
+        audit::record_in_community(ctx, access, Action::DocumentAdded, id, &details)?;
     }
     Ok(meeting)
 }
@@ -224,13 +220,8 @@ pub fn load_scan_and_log_access(
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let meeting = load_meeting(ctx, access, id)?;
     let scan = open_scan(ctx, &meeting, file)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtDocument,
-        id,
-        &[("file", file.as_str().into())],
-    )?;
+    let details = [("file", file.as_str().into())];
+    audit::record_in_community(ctx, access, Action::LookedAtDocument, id, &details)?;
     Ok(scan)
 }
 
@@ -242,13 +233,8 @@ pub fn remove_scan(
 ) -> Result<()> {
     lock_meeting(ctx, access, id, None, &[MeetingState::Held])?;
     files::delete(ctx, Owner(Kind::Document, &scan_folder(id)), file)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::DocumentRemoved,
-        id,
-        &[("file", file.as_str().into())],
-    )
+    let details = [("file", file.as_str().into())];
+    audit::record_in_community(ctx, access, Action::DocumentRemoved, id, &details)
 }
 
 /// Counts the meetings of this term that each member missed in the last twelve months.

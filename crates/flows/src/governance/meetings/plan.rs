@@ -36,14 +36,6 @@ pub struct PlanInput {
     pub demanded_on: Option<String>,
 }
 
-/// Gives a field error the JSON pointer of an array element. Other refusals are unchanged.
-pub(super) fn attach_json_pointer(pointer: String, refusal: Refusal) -> Error {
-    match refusal {
-        Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
-        other => other.into(),
-    }
-}
-
 fn validate_plan(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -99,7 +91,9 @@ fn validate_plan(
         agenda.push(
             fields::line("agenda", item, MAX_ITEM_LEN)
                 .map(|item| strip_numbering(&item).to_owned())
-                .map_err(|refusal| attach_json_pointer(format!("/agenda/{index}"), refusal))?,
+                .map_err(|refusal| {
+                    fields::attach_json_pointer(format!("/agenda/{index}"), refusal)
+                })?,
         );
     }
 

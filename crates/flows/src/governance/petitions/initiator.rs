@@ -326,14 +326,7 @@ fn notify_owner(
 
     let kind = Topic::Decision(Decision::LineEntered);
     for phone in phones {
-        let new_message = NewMessage {
-            kind,
-            phone: Some(phone),
-            values: &[],
-            recipient: None,
-            not_before: Timestamp::EPOCH,
-            expires_at: None,
-        };
+        let new_message = NewMessage::about(kind, Some(phone));
         messages::queue_unlisted(ctx, &petition.row.community_id, &new_message)?;
     }
     Ok(())

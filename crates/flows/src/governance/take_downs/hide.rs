@@ -69,13 +69,8 @@ pub(super) fn hide_entry(
         board::replace_content(ctx, id, &remainder)?;
     }
 
-    audit::record_in_community(
-        ctx,
-        moderator.access,
-        Action::BoardTakenDown,
-        id,
-        &[("only_files", only_files.into())],
-    )?;
+    let details = [("only_files", only_files.into())];
+    audit::record_in_community(ctx, moderator.access, Action::BoardTakenDown, id, &details)?;
     Ok(annexes)
 }
 

@@ -144,14 +144,8 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         // A local rule may need more winners to form a committee, but not to keep it in office.
         term.min_members = Some(election.committee(poll.rules.rules(), Formation::Minimum).least);
         let stored_term = insert_term(ctx, community, current_term, term)?;
-        audit::record(
-            ctx,
-            community,
-            None,
-            Action::TermBegun,
-            &stored_term.id,
-            &[("poll", id.as_str().into())],
-        )?;
+        let details = [("poll", id.as_str().into())];
+        audit::record(ctx, community, None, Action::TermBegun, &stored_term.id, &details)?;
     } else if let Some(stored_term) =
         current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies)
     {

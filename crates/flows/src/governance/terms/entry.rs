@@ -76,13 +76,8 @@ fn build_member(
     new_member: &NewMember,
     others: &[Member],
 ) -> Result<Member> {
-    let name =
-        fields::line("name", &new_member.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
-            Refusal::Field { reason, .. } => {
-                Error::field(format!("{pointer}/name"), reason.code(), reason.messages())
-            }
-            other => other.into(),
-        })?;
+    let name = fields::line("name", &new_member.name, MAX_NAME_LEN)
+        .map_err(|refusal| fields::attach_json_pointer(format!("{pointer}/name"), refusal))?;
 
     if others.iter().any(|other| other.left_on().is_none() && other.name == name) {
         let messages = [

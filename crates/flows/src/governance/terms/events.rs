@@ -205,12 +205,13 @@ fn retract_event(
     };
     post_announcement(ctx, &stored_term.community, actor, correction)?;
 
+    let details = [("event", event.id.as_str().into())];
     audit::record(
         ctx,
         &stored_term.community,
         actor,
         Action::TermEventWithdrawn,
         &stored_term.id,
-        &[("event", event.id.as_str().into())],
+        &details,
     )
 }

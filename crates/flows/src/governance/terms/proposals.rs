@@ -315,12 +315,13 @@ pub(super) fn submit(
         }
         Some(waits_for) => {
             let id = ctx.new_uuid();
+            let details = [("proposal", id.as_str().into())];
             audit::record_in_community(
                 ctx,
                 access,
                 Action::TermProposed,
                 &stored_term.id,
-                &[("proposal", id.as_str().into())],
+                &details,
             )?;
             stored_term.term.propose(Proposal {
                 id,
@@ -414,12 +415,13 @@ pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
         return Err(Refusal::NotSecondParty.into());
     }
 
+    let details = [("proposal", id.into())];
     audit::record_in_community(
         ctx,
         access,
         Action::TermProposalConfirmed,
         &stored_term.id,
-        &[("proposal", id.into())],
+        &details,
     )?;
 
     let Proposal { by, waits_for, change, .. } = proposal;
@@ -440,12 +442,13 @@ pub fn reject_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
         return Err(Refusal::NotSecondParty.into());
     }
 
+    let details = [("proposal", id.into())];
     audit::record_in_community(
         ctx,
         access,
         Action::TermProposalRejected,
         &stored_term.id,
-        &[("proposal", id.into())],
+        &details,
     )?;
     stored_term.save(ctx)
 }

@@ -85,13 +85,8 @@ pub(crate) fn get_file(
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let claim = get(ctx, access, id)?;
     let file_and_bytes = files::open(ctx, Owner(Kind::Claim, &claim.id), file)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtClaim,
-        id,
-        &[("file", file.as_str().into())],
-    )?;
+    let details = [("file", file.as_str().into())];
+    audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &details)?;
     Ok(file_and_bytes)
 }
 
@@ -198,12 +193,7 @@ fn finish_rejection(
 ) -> Result<Claim> {
     identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::ClaimRejected,
-        id,
-        &[("reason", reason.as_str().into())],
-    )?;
+    let details = [("reason", reason.as_str().into())];
+    audit::record_in_community(ctx, access, Action::ClaimRejected, id, &details)?;
     get(ctx, access, id)
 }

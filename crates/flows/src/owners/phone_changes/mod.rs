@@ -116,13 +116,8 @@ pub(super) fn save(
     }
 
     let notified_count = notices::notify_old_numbers(ctx, community, cause, &outcome.old_numbers)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        action,
-        object,
-        &[("owners", outcome.changed.into()), ("told", notified_count.into())],
-    )?;
+    let details = [("owners", outcome.changed.into()), ("told", notified_count.into())];
+    audit::record_in_community(ctx, access, action, object, &details)?;
     Ok(outcome.has_edited_numbers)
 }
 

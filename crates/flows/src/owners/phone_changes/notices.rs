@@ -72,14 +72,7 @@ pub(super) fn notify_old_numbers(
             }
 
             code::consume_rate_limit(ctx.conn, &key, ctx.now, ONCE_A_DAY)?;
-            notices.push(NewMessage {
-                kind: TOPIC,
-                phone: Some(number),
-                values: &[],
-                recipient: None,
-                not_before: Timestamp::EPOCH,
-                expires_at: None,
-            });
+            notices.push(NewMessage::about(TOPIC, Some(number)));
         }
     }
 

@@ -364,13 +364,8 @@ pub fn discard_import(
 pub(crate) fn discard_open_imports(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
     for id in roll_import::open_ids(ctx.conn, access.community())? {
         roll_import::discard(ctx.conn, &id, ctx.now)?;
-        audit::record_in_community(
-            ctx,
-            access,
-            Action::ImportDiscarded,
-            &id,
-            &[("because", "freeze".into())],
-        )?;
+        let details = [("because", "freeze".into())];
+        audit::record_in_community(ctx, access, Action::ImportDiscarded, &id, &details)?;
     }
     Ok(())
 }

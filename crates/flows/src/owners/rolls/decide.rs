@@ -74,13 +74,8 @@ pub fn set_column_mapping(
     let by_heading = column::to_json("roll_mappings.mapping", &heading_mapping)?;
     stored_import::save_mapping(ctx.conn, access.community(), &by_heading)?;
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::ImportMapped,
-        id,
-        &[("columns", mapping.0.len().into())],
-    )
+    let details = [("columns", mapping.0.len().into())];
+    audit::record_in_community(ctx, access, Action::ImportMapped, id, &details)
 }
 
 /// A new decision about a row.
@@ -202,13 +197,8 @@ pub fn save(
     }
 
     save_decisions(ctx, id, version, &checked.decisions)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::RowDecided,
-        id,
-        &audit_details(&checked.added),
-    )?;
+    let details = audit_details(&checked.added);
+    audit::record_in_community(ctx, access, Action::RowDecided, id, &details)?;
     Ok(checked.added.id.clone())
 }
 

@@ -169,13 +169,8 @@ pub fn read_row(
     preview: &Preview,
 ) -> Result<Vec<RowCell>> {
     let cells = preview.cells(&draft.workbook, at).ok_or(Error::NotFound)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtRow,
-        id,
-        &[("table", at.table.into()), ("line", at.line.into())],
-    )?;
+    let details = [("table", at.table.into()), ("line", at.line.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtRow, id, &details)?;
     Ok(cells)
 }
 
@@ -187,13 +182,8 @@ pub fn record_names_export(
     id: &ImportId,
     names: usize,
 ) -> Result<()> {
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtRollNames,
-        id,
-        &[("names", names.into())],
-    )
+    let details = [("names", names.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtRollNames, id, &details)
 }
 
 /// Writes an audit entry for the download of a workbook with owners' names. `rows` is the number of

@@ -190,13 +190,8 @@ pub fn decide(
         id,
     };
     roll_overlap::add(ctx.conn, &row)?;
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::OverlapDecided,
-        &stored.version.id,
-        &[("pair", pair.into())],
-    )?;
+    let details = [("pair", pair.into())];
+    audit::record_in_community(ctx, access, Action::OverlapDecided, &stored.version.id, &details)?;
 
     overlap.decision =
         Some(OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });

@@ -30,11 +30,6 @@ pub struct UnitSummary {
     pub owners: Vec<Zeroizing<String>>,
 }
 
-/// The buildings that the caller may see, named as on the roll; `None` means all.
-fn visible_buildings(access: &CommunityAccess) -> Option<Vec<String>> {
-    access.allowed_buildings().map(<[String]>::to_vec)
-}
-
 /// Returns a page of units after the given sort key, from one building or from all buildings that
 /// the caller may see.
 pub fn page(
@@ -44,7 +39,7 @@ pub fn page(
     after: &str,
     limit: i64,
 ) -> Result<Vec<UnitSummary>> {
-    let visible = visible_buildings(access);
+    let visible = access.allowed_buildings().map(<[String]>::to_vec);
     let building =
         normalize_buildings(ctx, access.community(), building.map(str::to_owned).as_slice())?.pop();
     let filter = match (visible, building) {
@@ -72,9 +67,7 @@ pub(crate) fn find_by_address(
     let address = super::normalize_address(ctx, access.community(), &raw_address)?;
     let row = roll_unit::by_sort_key(ctx.conn, access.community(), &address.sort_key())?;
 
-    let row = row.filter(|row| {
-        visible_buildings(access).is_none_or(|visible| visible.contains(&row.building))
-    });
+    let row = row.filter(|row| access.may_work_in(&row.building));
     summarize_unit(ctx, access, row.ok_or(Error::NotFound)?)
 }
 
@@ -113,10 +106,8 @@ pub(super) fn summarize_unit(
 
 /// The buildings that the caller may see, with their number of units, sorted by name.
 pub fn buildings(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<(String, i64)>> {
-    let visible = visible_buildings(access);
     let mut buildings = roll_unit::buildings(ctx.conn, access.community())?;
-    buildings
-        .retain(|(building, _)| visible.as_ref().is_none_or(|visible| visible.contains(building)));
+    buildings.retain(|(building, _)| access.may_work_in(building));
 
     let sort_key = |building: &str| {
         UnitAddress { building: building.to_owned(), stair: String::new(), room: String::new() }
@@ -167,17 +158,12 @@ pub fn read_owners(
 ) -> Result<UnitOwners> {
     let purpose = fields::parse_enum::<LookupPurpose>("purpose", purpose)?.as_str();
     let row = roll_unit::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
-    if visible_buildings(access).is_some_and(|visible| !visible.contains(&row.building)) {
+    if !access.may_work_in(&row.building) {
         return Err(Error::NotFound);
     }
 
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtUnit,
-        id,
-        &[("purpose", purpose.into())],
-    )?;
+    let details = [("purpose", purpose.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtUnit, id, &details)?;
 
     let Unit { address, content } = Unit::open(ctx.vault, &row)?;
     let is_canvasser = access.allowed_buildings().is_some();

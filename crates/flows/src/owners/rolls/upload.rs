@@ -192,13 +192,8 @@ fn discard_expired_imports(ctx: &mut Context<'_>, access: &CommunityAccess) -> R
     let cutoff = ctx.now - MAX_IMPORT_AGE;
     for id in stored_import::stale_ids(ctx.conn, access.community(), cutoff)? {
         stored_import::discard(ctx.conn, &id, ctx.now)?;
-        audit::record_in_community(
-            ctx,
-            access,
-            Action::ImportDiscarded,
-            &id,
-            &[("because", "30 days".into())],
-        )?;
+        let details = [("because", "30 days".into())];
+        audit::record_in_community(ctx, access, Action::ImportDiscarded, &id, &details)?;
     }
     Ok(())
 }

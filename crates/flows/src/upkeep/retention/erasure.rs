@@ -291,14 +291,8 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
     }
 
     for (kind, id) in &plan.to_erase {
-        audit::record(
-            ctx,
-            community,
-            None,
-            Action::DataErased,
-            id,
-            &[("kind", kind.as_str().into())],
-        )?;
+        let details = [("kind", kind.as_str().into())];
+        audit::record(ctx, community, None, Action::DataErased, id, &details)?;
     }
     Ok(())
 }

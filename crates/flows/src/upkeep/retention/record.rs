@@ -44,13 +44,8 @@ pub fn authorize_staff(
             access => access?,
         };
 
-    audit::record_in_community(
-        ctx,
-        &access,
-        Action::RecordDownloaded,
-        poll,
-        &[("file", file.into())],
-    )
+    let details = [("file", file.into())];
+    audit::record_in_community(ctx, &access, Action::RecordDownloaded, poll, &details)
 }
 
 /// Like [`authorize_staff`], but for an owner who has entered a code or was checked in person.
@@ -63,14 +58,8 @@ pub fn authorize_owner(
     let (_, community) = polls::load_public(ctx, poll)?;
     let unit = find_owners_unit(ctx, &community.id, secret)?;
 
-    audit::record(
-        ctx,
-        &community.id,
-        None,
-        Action::RecordDownloadedByOwner,
-        &unit,
-        &[("poll", poll.as_str().into()), ("file", file.into())],
-    )
+    let details = [("poll", poll.as_str().into()), ("file", file.into())];
+    audit::record(ctx, &community.id, None, Action::RecordDownloadedByOwner, &unit, &details)
 }
 
 /// The id of the unit for which an owner has signed in.
