@@ -20,6 +20,8 @@ use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 
 /// A free-text comment by an owner.
+#[convert(into = OwnerComment)]
+#[convert(from = OwnerComment)]
 #[response]
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -30,18 +32,6 @@ pub(super) struct ListRemark {
     paragraph: Option<u32>,
     #[schema(max_length = 1000)]
     text: String,
-}
-
-impl From<ListRemark> for OwnerComment {
-    fn from(ListRemark { paragraph, text }: ListRemark) -> Self {
-        Self { paragraph, text }
-    }
-}
-
-impl From<OwnerComment> for ListRemark {
-    fn from(OwnerComment { paragraph, text }: OwnerComment) -> Self {
-        Self { paragraph, text }
-    }
 }
 
 /// A response (line) that staff enter on behalf of an owner.
@@ -304,23 +294,13 @@ struct ListLines {
 }
 
 /// A scan of a signed form or a proxy authorisation.
+#[convert(from = File)]
 #[response]
 struct ListScan {
     id: String,
     media: StoredMediaType,
     bytes: i64,
     created_at: Rfc3339,
-}
-
-impl From<File> for ListScan {
-    fn from(file: File) -> Self {
-        Self {
-            id: file.id.into(),
-            media: file.media,
-            bytes: file.bytes,
-            created_at: to_rfc3339(file.created_at),
-        }
-    }
 }
 
 /// The scans of a list, oldest first.
@@ -368,10 +348,8 @@ fn list_households(
             Some(words) => entry::search_households(ctx, access, &list, &words)?,
             None => entry::list_households(ctx, access, &list)?,
         };
-        reply::json(
-            200,
-            &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) },
-        )
+        let view = ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) };
+        reply::json(200, &view)
     })
 }
 
@@ -400,10 +378,8 @@ fn enter_line(
 
         let household = household.into();
         let receipt = receipt.map(ListReceipt::from);
-        reply::json(
-            200,
-            &LineEntryResult { id, counts, told: is_owner_notified, household, receipt },
-        )
+        let view = LineEntryResult { id, counts, told: is_owner_notified, household, receipt };
+        reply::json(200, &view)
     })
 }
 
@@ -415,10 +391,9 @@ fn enter_line(
 async fn list_lines(call: StaffCall, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_value(move |ctx, access| {
         let list = lists::load_for_staff(ctx, access, &path.list)?;
-        reply::json(
-            200,
-            &ListLines { items: convert_all(lines::load_and_log_access(ctx, access, &list)?) },
-        )
+        let view =
+            ListLines { items: convert_all(lines::load_and_log_access(ctx, access, &list)?) };
+        reply::json(200, &view)
     });
     Ok(reply::send(reply_future.await?))
 }
