@@ -7,7 +7,7 @@ use yepiao_assembly::list::Purpose;
 use yepiao_flows::Permission;
 use yepiao_flows::upkeep::tasks;
 use yepiao_server::http::reply;
-use yepiao_server::prelude::{response, route};
+use yepiao_server::prelude::{convert, response, route};
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::polls::BilingualText;

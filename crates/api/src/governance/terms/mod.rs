@@ -19,7 +19,7 @@ use yepiao_flows::voting::convening::polls::VotingMethod;
 use yepiao_flows::{Context, Error, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
-use yepiao_server::prelude::{path_params, request, response, route};
+use yepiao_server::prelude::{convert, path_params, request, response, route};
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::views::rolls::Unit;

@@ -8,7 +8,7 @@ use yepiao_flows::voting::results::disclosure::caveats;
 use yepiao_flows::voting::results::ties;
 use yepiao_flows::{CommunityAccess, Context, Error};
 use yepiao_server::Result;
-use yepiao_server::prelude::response;
+use yepiao_server::prelude::{convert, response};
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::polls::BilingualText;

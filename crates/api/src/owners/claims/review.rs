@@ -242,7 +242,7 @@ impl ListRow for claim::Claim {
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("oldest"),
         Order::Desc("newest", |claim| claim.id.to_string()),
-        Order::Asc("address", |claim| review::address(claim).sort_key()),
+        Order::Asc("address", |claim| claims::address(claim).sort_key()),
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["楼栋", "Building"], |claim| Cell::text(&claim.building)),
@@ -266,7 +266,7 @@ impl ListRow for claim::Claim {
     }
 
     fn matches(&self, search: &Search) -> bool {
-        search.is_unit(&review::address(self)) || search.is_number(&self.number)
+        search.is_unit(&claims::address(self)) || search.is_number(&self.number)
     }
 
     fn names(&self, ctx: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {

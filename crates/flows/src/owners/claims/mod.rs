@@ -32,8 +32,8 @@ pub use own::{
     list_own, send_code, to_due_day,
 };
 pub(crate) use own::{PHONE_CHANGE_DUE, find_earliest_due_day};
-pub use review::{ClaimDetails, claimant_name, get, page};
-pub(crate) use review::{address, get_details, get_file, reject, reject_late, save_late_decision};
+pub use review::{ClaimDetails, address, claimant_name, get, page};
+pub(crate) use review::{get_details, get_file, reject, reject_late, save_late_decision};
 pub(crate) use undo::undo;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::serial::Serial;
