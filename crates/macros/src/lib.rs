@@ -1,11 +1,15 @@
 //! The attributes that declare a route and its types. They apply the API's conventions, so that no
 //! handler has to repeat them.
+//!
+//! The attributes for types take only structs. They describe a typed ID, such as `PollId`, as a
+//! string. Inside an `Option` or a `Vec`, it still needs utoipa's `value_type`.
 
 mod convert;
 mod route;
 mod types;
 
 use proc_macro::TokenStream;
+use syn::parse::Nothing;
 use syn::{Error, parse_macro_input};
 
 /// Declares a handler's method and path, as in `#[route(GET, "/api/v1/me")]`. The first paragraph
@@ -35,8 +39,8 @@ pub fn request(schema: TokenStream, item: TokenStream) -> TokenStream {
     types::expand_request(&schema.into(), parse_macro_input!(item)).into()
 }
 
-/// Declares a JSON response, which omits a field that is `None`. `#[response(as = Name)]` renames
-/// its schema.
+/// Declares a JSON response, which omits a field that is `None`. To send `null`, use the plain
+/// derives instead. `#[response(as = Name)]` renames its schema.
 #[proc_macro_attribute]
 pub fn response(schema: TokenStream, item: TokenStream) -> TokenStream {
     types::expand_response(&schema.into(), parse_macro_input!(item)).into()
@@ -56,19 +60,22 @@ pub fn convert(conversion: TokenStream, item: TokenStream) -> TokenStream {
 
 /// Declares the parameters in a route's path.
 #[proc_macro_attribute]
-pub fn path_params(_: TokenStream, item: TokenStream) -> TokenStream {
+pub fn path_params(arguments: TokenStream, item: TokenStream) -> TokenStream {
+    parse_macro_input!(arguments as Nothing);
     types::expand_path_params(parse_macro_input!(item)).into()
 }
 
 /// Adds the parameters `cursor` and `limit` to a query, and a method `page` that returns them. It
 /// goes above `#[query_params]`.
 #[proc_macro_attribute]
-pub fn paged(_: TokenStream, item: TokenStream) -> TokenStream {
+pub fn paged(arguments: TokenStream, item: TokenStream) -> TokenStream {
+    parse_macro_input!(arguments as Nothing);
     types::expand_paged(parse_macro_input!(item)).into()
 }
 
 /// Declares the parameters in a route's query.
 #[proc_macro_attribute]
-pub fn query_params(_: TokenStream, item: TokenStream) -> TokenStream {
+pub fn query_params(arguments: TokenStream, item: TokenStream) -> TokenStream {
+    parse_macro_input!(arguments as Nothing);
     types::expand_query_params(parse_macro_input!(item)).into()
 }

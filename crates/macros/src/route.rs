@@ -1,12 +1,12 @@
-//! Turns a handler's attributes into a constant `Endpoint`. As data, a description takes much less
-//! time to compile than the builder calls of `#[utoipa::path]`.
+//! Turns a handler's attributes into a constant `Endpoint`. A constant compiles much faster than
+//! the builder calls that `#[utoipa::path]` generates.
 
 use proc_macro2::TokenStream;
 use quote::quote;
 use syn::parse::{Parse, ParseStream};
 use syn::punctuated::Punctuated;
 use syn::{
-    Attribute, Ident, ItemFn, LitInt, LitStr, Path, PathArguments, Result, Token, Type,
+    Attribute, Error, Ident, ItemFn, LitInt, LitStr, Path, PathArguments, Result, Token, Type,
     parenthesized,
 };
 
@@ -22,7 +22,11 @@ pub(crate) struct MethodAndPath {
 
 impl Parse for MethodAndPath {
     fn parse(input: ParseStream<'_>) -> Result<Self> {
-        let method = input.parse()?;
+        // The OpenAPI document would leave out any other method.
+        let method: Ident = input.parse()?;
+        if !["GET", "PUT", "POST", "DELETE"].iter().any(|known| method == known) {
+            return Err(Error::new(method.span(), "expected GET, PUT, POST or DELETE"));
+        }
         skip_comma(input)?;
         let path = input.parse()?;
         skip_comma(input)?;
@@ -60,6 +64,10 @@ pub(crate) fn expand(route: MethodAndPath, mut handler: ItemFn) -> Result<TokenS
             }
             _ => handler.attrs.push(attribute),
         }
+    }
+
+    if doc_lines.is_empty() || responses.is_empty() {
+        return Err(Error::new(name.span(), "a route needs a doc comment and `#[responds]`"));
     }
 
     // A braced struct can share the function's name, so importing the handler imports both.
@@ -176,5 +184,5 @@ fn parse_schema(input: ParseStream<'_>) -> Result<TokenStream> {
 }
 
 fn skip_comma(input: ParseStream<'_>) -> Result<()> {
-    input.parse::<Option<Token![,]>>().map(drop)
+    if input.is_empty() { Ok(()) } else { input.parse::<Token![,]>().map(drop) }
 }

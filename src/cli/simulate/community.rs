@@ -115,7 +115,7 @@ fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<AgendaItem> {
             },
             seats,
             alternates: seats,
-            vote: rules.rules().candidate_vote.value.into(),
+            vote: rules.rules().candidate_vote.value,
             candidates: (0..plan.candidates).map(candidate).collect(),
         })
     });

@@ -228,11 +228,12 @@ fn every_schema_has_a_unique_name() {
             }
             let text = std::fs::read_to_string(&entry).unwrap();
             names.extend(list_enum_schemas(&text));
-            for (at, _) in text.match_indices("ToSchema)]\n") {
+            let markers = ["ToSchema)]\n", "\n#[request", "\n#[response"];
+            for (at, _) in markers.iter().flat_map(|marker| text.match_indices(marker)) {
                 let after = &text[at..];
                 let head = &after[..after.find("{\n").unwrap_or(after.len())];
                 let renamed = head
-                    .split_once("schema(as = ")
+                    .split_once("(as = ")
                     .map(|(_, rest)| rest.split([')', ',']).next().unwrap());
                 let own = || {
                     head.split_whitespace()
@@ -254,9 +255,13 @@ fn every_schema_has_a_unique_name() {
         let text = std::fs::read_to_string(crates.join(layer).join("src/enums.rs")).unwrap();
         names.extend(list_enum_schemas(&text));
     }
-    for name in ["Problem", "Phase", "NoticeKind", "PhotoRule", "MessageTopic", "FindingLevel"] {
-        assert!(names.iter().any(|found| found == name), "{name} is read from the sources");
-    }
+    // This type implements the trait by hand.
+    names.push("NominationForm".to_owned());
+
+    let document = document();
+    let schemas = document["components"]["schemas"].as_object().unwrap();
+    let missed: Vec<_> = schemas.keys().filter(|name| !names.contains(name)).collect();
+    assert!(missed.is_empty(), "{missed:?} were not found in the sources");
 
     let all = names.len();
     names.sort_unstable();

@@ -63,7 +63,8 @@ pub fn inline<T: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
     T::schema()
 }
 
-/// Describes a page of a list in place, because the name of a generic type omits its items.
+/// Describes a page of a list in place, because the name of a generic type omits its items. The
+/// item's schema is registered, so that the page can refer to it.
 pub fn page<P: ToSchema, Item: ToSchema>(schemas: &mut Schemas) -> RefOr<Schema> {
     reference::<Item>(schemas);
     inline::<P>(schemas)

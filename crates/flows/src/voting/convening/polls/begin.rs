@@ -244,7 +244,7 @@ fn set_content(
     poll: &mut Poll,
     content: PollContent,
 ) -> Result<()> {
-    let vote = poll.rules.rules().candidate_vote.value.into();
+    let vote = poll.rules.rules().candidate_vote.value;
     let items: Vec<AgendaItem> =
         content.items.into_iter().map(|item| item.into_item(vote)).collect();
     if poll.run_off_of().is_some()

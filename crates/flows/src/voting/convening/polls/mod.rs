@@ -352,7 +352,7 @@ impl Poll {
     fn set_voting_method(&mut self) {
         for item in &mut self.items {
             if let AgendaItem::Committee(item) = item {
-                item.vote = self.rules.rules().candidate_vote.value.into();
+                item.vote = self.rules.rules().candidate_vote.value;
             }
         }
     }
