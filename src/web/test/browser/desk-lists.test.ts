@@ -36,7 +36,7 @@ async function publish(
   await press(page, '下一步：预览');
   await page.getByRole('heading', { name: '业主会看到的内容' }).waitFor();
   await shoot(page, `desk-list-${name}-preview`);
-  const preview = await readText(page.locator('.list-preview figure > div').first());
+  const preview = await readText(page.locator('.list-samples figure > div').first());
   await press(page, '发布');
   const link = (await page.getByLabel('发到业主群的话').inputValue()).split('\n').pop() ?? '';
   return {

@@ -30,7 +30,7 @@ const input = ref(createResponseInput(previewList.value));
 </script>
 
 <template>
-  <div class="list-preview">
+  <div class="list-samples">
     <figure>
       <figcaption>{{ t(TEXTS.firstScreen) }}</figcaption>
       <div>
