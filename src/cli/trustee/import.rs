@@ -26,7 +26,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(
             path_option("privkey", "FILE")
                 .conflicts_with_all(joint_options)
-                .help(lang.pick("一人一把的私钥 .privkey", "an individual private key(.privkey)")),
+                .help(lang.pick("一人一把的私钥 .privkey", "an individual private key (.privkey)")),
         )
         .arg(
             path_option("member-key", "FILE")

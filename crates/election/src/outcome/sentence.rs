@@ -52,7 +52,7 @@ fn describe_quorum(language: Language, standing: Both<Standing>) -> String {
         (Chinese, Standing::Below) => "未达到三分之二",
         (English, Standing::Above) => "more than two thirds",
         (English, Standing::Exactly) => "exactly two thirds",
-        (English, Standing::Below) => "less than  two thirds",
+        (English, Standing::Below) => "less than two thirds",
     })
 }
 
@@ -70,7 +70,7 @@ fn describe_approval(language: Language, majority: Majority, approval: Approval)
             (English, Majority::Ordinary, Standing::Below) => "not more than half",
             (English, Majority::Special, Standing::Above) => "more than three quarters",
             (English, Majority::Special, Standing::Exactly) => "exactly three quarters",
-            (English, Majority::Special, Standing::Below) => "less than  three quarters",
+            (English, Majority::Special, Standing::Below) => "less than three quarters",
         }
     })
 }
