@@ -104,6 +104,7 @@ fn describe_routes() -> OpenApi {
 }
 
 fn full_document() -> Result<OpenApi, String> {
+    build_router().check_schema_names()?;
     document::finish_document(describe_routes())
 }
 

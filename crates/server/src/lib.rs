@@ -16,6 +16,10 @@
 // Clippy's configuration can exempt tests from the panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 
+// `#[route]` refers to this crate by its name.
+#[cfg(test)]
+extern crate self as yepiao_server;
+
 pub mod background;
 pub mod http;
 pub mod outside;

@@ -163,6 +163,21 @@ impl Router {
         document
     }
 
+    /// Fails if two different types have the same name, because one schema would describe both.
+    pub fn check_schema_names(&self) -> Result<(), String> {
+        let mut schemas =
+            Schemas::from_iter(document::base().components.unwrap_or_default().schemas);
+        for description in self.routes.iter().filter_map(|route| route.description.as_ref()) {
+            description.describe(&mut schemas);
+        }
+
+        schemas.sort_by(|(one, _), (other, _)| one.cmp(other));
+        match schemas.array_windows().find(|[one, other]| one.0 == other.0 && one.1 != other.1) {
+            Some([(name, _), _]) => Err(format!("two different schemas are called {name}")),
+            None => Ok(()),
+        }
+    }
+
     /// Method and path of each route.
     pub fn endpoints(self) -> Vec<(Method, String)> {
         self.routes.into_iter().map(|route| (route.method, route.path)).collect()
@@ -207,4 +222,32 @@ fn box_handler<Args: FromRequest + 'static>(
             Ok(handler.call(arguments).await?)
         })
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::prelude::{Call, Public, response, route};
+
+    #[response(as = Problem)]
+    struct Namesake {
+        text: String,
+    }
+
+    /// Answers with a type whose name is taken.
+    #[route(GET, "/api/v1/public/namesake")]
+    #[responds(200, "Found", Namesake)]
+    async fn show_namesake(_: Call) -> Answer {
+        Ok(HttpResponse::Ok().json(Namesake { text: String::new() }))
+    }
+
+    #[test]
+    fn two_schemas_cannot_share_a_name() {
+        let mut router = Router::default();
+        assert_eq!(router.check_schema_names(), Ok(()));
+
+        add_routes!(router, "tests", { show_namesake: Public });
+        let error = router.check_schema_names().unwrap_err();
+        assert_eq!(error, "two different schemas are called Problem");
+    }
 }
