@@ -4,6 +4,8 @@
 //! PostgreSQL apply the same file twice, and it does not notice if a file was changed after it was
 //! applied. Our own implementation is short.
 
+use std::collections::BTreeSet;
+
 use diesel::connection::SimpleConnection as _;
 use ring::digest::{SHA256, digest};
 use yepiao_migrations::MIGRATIONS;
@@ -142,6 +144,18 @@ pub(crate) fn build_model(select: impl Fn(i64) -> bool) -> Result<Connection> {
     Ok(model)
 }
 
+/// Lists the tables of every schema version, including those that a later migration drops.
+pub(crate) fn list_own_tables() -> Result<BTreeSet<String>> {
+    let mut model = build_model(|_| false)?;
+    let mut tables = BTreeSet::new();
+    for (_, _, text) in MIGRATIONS {
+        model.batch_execute(text)?;
+        tables.extend(catalog::list_tables(&mut model)?);
+    }
+
+    Ok(tables)
+}
+
 /// Runs an update that matches no row. Fails with [`StoreError::ReadOnly`] if the database is
 /// read-only.
 pub fn check_writable(conn: &mut Connection) -> Result<()> {
@@ -158,6 +172,15 @@ pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, Migrati
 mod tests {
     use super::*;
     use crate::ids::PollId;
+
+    #[test]
+    fn a_table_that_a_migration_drops_is_still_ours() {
+        let current = catalog::list_tables(&mut build_model(|_| true).unwrap()).unwrap();
+        let own = list_own_tables().unwrap();
+
+        assert!(current.iter().all(|table| own.contains(table)));
+        assert!(own.contains("revotes") && !current.contains(&"revotes".to_owned()));
+    }
 
     #[test]
     fn objections_survive_the_migration_that_adds_a_kind() {

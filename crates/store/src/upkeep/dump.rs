@@ -127,7 +127,7 @@ impl Dump {
 
 /// Drops Yepiao's tables, and leaves those of other programs alone.
 fn drop_tables(conn: &mut Connection) -> Result<(), DumpError> {
-    let own_tables = list_tables(&mut migrate::build_model(|_| true)?)?;
+    let own_tables = migrate::list_own_tables()?;
     let mut tables = list_tables(conn)?;
     tables.retain(|table| own_tables.contains(table));
 

@@ -148,13 +148,15 @@ test('objections are answered from the roll’s display until voting', async ({ 
     await dialog.getByRole('button', { name: '去掉' }).waitFor();
     await dialog.getByRole('button', { name: '公开答复' }).click();
     await page.getByText('没有等答复的异议').waitFor();
-    const { items } = await program.ok<{ items: { number: number; answer: object }[] }>(
-      'GET',
-      `/api/v1/public/polls/${stage.poll}/objections`,
-    );
-    expect(items.find(({ number }) => number === 6)?.answer).toMatchObject({
-      disputed: { people: 1, area_centi_m2: 8156 },
-    });
+    type Objections = { items: { number: number; answer: { disputed: object } }[] };
+    const findDisputed = ({ items }: Objections): object | undefined =>
+      items.find(({ number }) => number === 6)?.answer.disputed;
+    const forChair = await stage.chair.ok<Objections>('GET', `${stage.path}/objections`);
+    expect(findDisputed(forChair)).toEqual({ people: 1, area_centi_m2: 8156 });
+
+    // The area could identify the home.
+    const forOwners = await program.ok<Objections>('GET', `/api/v1/public/polls/${stage.poll}/objections`);
+    expect(findDisputed(forOwners)).toEqual({ people: 1 });
     expect(complaints).toEqual([]);
     await close();
   });

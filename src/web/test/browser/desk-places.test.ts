@@ -36,7 +36,7 @@ test('the address suggests the place, and the form says what is allowed there', 
   await test.step('the place follows the address', async () => {
     await page.getByLabel('地址').pressSequentially('吉林省长春市南京大街');
     await expect(place).toHaveValue('jilin-changchun');
-    await expect(advice.locator('li')).toHaveText([/第 24 条（\d{4}-/, /记名.*第 23 条/, /计票.*第 25 条/]);
+    await expect(advice.locator('li')).toHaveText([/第 24 条（\d{4}-/, /记名.*第 23 条/, /计票.*第 23、25 条/]);
     await inspect(page, 'place-changchun');
   });
 

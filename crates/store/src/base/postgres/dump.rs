@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use diesel::sql_types::{Bool, Text};
 
-use crate::base::catalog::list_tables;
 use crate::base::migrate;
 use crate::base::postgres::connect_server;
 use crate::base::postgres::tunnel::{Encryption, Tunnel, TunnelError};
@@ -127,7 +126,7 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpError> {
 fn list_excluded_tables(conn: &mut Connection) -> Result<Vec<String>, StoreError> {
     let mut tables: Vec<UnreadableTable> = diesel::sql_query(LIST_UNREADABLE_SQL).load(conn)?;
 
-    let own_tables = list_tables(&mut migrate::build_model(|_| true)?)?;
+    let own_tables = migrate::list_own_tables()?;
     tables.retain(|table| !(table.is_visible && own_tables.contains(&table.name)));
 
     Ok(tables.into_iter().map(|table| table.pattern).collect())
