@@ -17,7 +17,7 @@ const { title, stages, at, heading } = defineProps<{
 }>();
 const main = useTemplateRef<HTMLElement>('main');
 const top = useTemplateRef<HTMLElement>('top');
-const alert = useTemplateRef<HTMLElement>('alert');
+const alert = useTemplateRef<{ $el: HTMLElement }>('alert');
 
 // Include the step in the title, so that a background tab shows when it is the user's turn.
 watchEffect(() => (document.title = `${t(heading)} · ${t(title)}`));
@@ -28,7 +28,7 @@ watch(
 );
 watch(
   () => task.trouble,
-  () => alert.value?.focus(),
+  () => alert.value?.$el.focus(),
   { flush: 'post' },
 );
 
