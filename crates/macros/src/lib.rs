@@ -1,8 +1,8 @@
 //! The attributes that declare a route and its types. They apply the API's conventions, so that no
 //! handler has to repeat them.
 //!
-//! The attributes for types take only structs. They describe a typed ID, such as `PollId`, as a
-//! string. Inside an `Option` or a `Vec`, it still needs utoipa's `value_type`.
+//! The attributes for types take only structs. In requests and parameters, they describe a typed
+//! ID such as `PollId` as a string. Inside an `Option` or a `Vec`, it still needs `value_type`.
 
 mod convert;
 mod route;

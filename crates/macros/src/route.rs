@@ -22,14 +22,14 @@ pub(crate) struct MethodAndPath {
 
 impl Parse for MethodAndPath {
     fn parse(input: ParseStream<'_>) -> Result<Self> {
-        // The OpenAPI document would leave out any other method.
         let method: Ident = input.parse()?;
+        // The OpenAPI document has a slot only for these methods.
         if !["GET", "PUT", "POST", "DELETE"].iter().any(|known| method == known) {
             return Err(Error::new(method.span(), "expected GET, PUT, POST or DELETE"));
         }
-        skip_comma(input)?;
+        expect_comma_or_end(input)?;
         let path = input.parse()?;
-        skip_comma(input)?;
+        expect_comma_or_end(input)?;
 
         Ok(Self { method, path })
     }
@@ -104,9 +104,9 @@ fn read_value(attribute: &Attribute) -> Result<TokenStream> {
 fn read_header(attribute: &Attribute, is_required: bool) -> Result<TokenStream> {
     attribute.parse_args_with(|input: ParseStream<'_>| {
         let name: LitStr = input.parse()?;
-        skip_comma(input)?;
+        expect_comma_or_end(input)?;
         let description: LitStr = input.parse()?;
-        skip_comma(input)?;
+        expect_comma_or_end(input)?;
         let value: Type =
             if input.is_empty() { syn::parse_quote!(String) } else { input.parse()? };
 
@@ -132,9 +132,9 @@ fn parse_body(input: ParseStream<'_>) -> Result<TokenStream> {
 
 fn parse_response(input: ParseStream<'_>) -> Result<TokenStream> {
     let status: LitInt = input.parse()?;
-    skip_comma(input)?;
+    expect_comma_or_end(input)?;
     let description: LitStr = input.parse()?;
-    skip_comma(input)?;
+    expect_comma_or_end(input)?;
 
     let mut json = quote!(None);
     let mut media_types = Vec::<LitStr>::new();
@@ -150,7 +150,7 @@ fn parse_response(input: ParseStream<'_>) -> Result<TokenStream> {
             let schema = parse_schema(input)?;
             json = quote!(Some(#schema));
         }
-        skip_comma(input)?;
+        expect_comma_or_end(input)?;
     }
 
     Ok(quote! {
@@ -183,6 +183,6 @@ fn parse_schema(input: ParseStream<'_>) -> Result<TokenStream> {
     Ok(quote!(endpoint::reference::<#json>))
 }
 
-fn skip_comma(input: ParseStream<'_>) -> Result<()> {
+fn expect_comma_or_end(input: ParseStream<'_>) -> Result<()> {
     if input.is_empty() { Ok(()) } else { input.parse::<Token![,]>().map(drop) }
 }

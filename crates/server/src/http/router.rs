@@ -163,7 +163,7 @@ impl Router {
         document
     }
 
-    /// Fails if two different types have the same name, because one schema would describe both.
+    /// Fails if two different schemas have the same name, because the document would keep only one.
     pub fn check_schema_names(&self) -> Result<(), String> {
         let mut schemas =
             Schemas::from_iter(document::base().components.unwrap_or_default().schemas);
@@ -234,7 +234,7 @@ mod tests {
         text: String,
     }
 
-    /// Answers with a type whose name is taken.
+    /// Returns a type whose name is taken.
     #[route(GET, "/api/v1/public/namesake")]
     #[responds(200, "Found", Namesake)]
     async fn show_namesake(_: Call) -> Answer {
