@@ -1,10 +1,11 @@
 //! Reading and writing files, with errors that name the file and what to do.
 
-use std::io::{self, Write};
+use std::io::{self, Read, Write as _};
 use std::path::Path;
 
 use tempfile::NamedTempFile;
 use yepiao_assembly::encoding;
+use yepiao_crypto::hash::{Digest, Hasher};
 pub(super) use yepiao_platform::files::folder_of;
 use yepiao_platform::files::{persist_new, shared_temp_file_in};
 use yepiao_platform::{private, shell};
@@ -16,7 +17,7 @@ pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError>
     let bytes = if path.as_os_str() == "-" {
         // Preallocate, so that growing the buffer does not leave copies of a secret in memory.
         let mut bytes = Vec::with_capacity(1 << 16);
-        io::Read::read_to_end(&mut io::stdin().lock(), &mut bytes).map(|_| bytes)
+        io::stdin().lock().read_to_end(&mut bytes).map(|_| bytes)
     } else {
         std::fs::read(path)
     };
@@ -42,6 +43,17 @@ pub(super) fn read_text(
     let text = std::str::from_utf8(&bytes)
         .map_err(|_| CommandError::at(path, lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))?;
     Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
+}
+
+/// Hashes a stream in pieces, because it can be larger than the memory of a small server.
+pub(super) fn digest(mut input: impl Read) -> io::Result<Digest> {
+    let mut hasher = Hasher::default();
+    let mut piece = Vec::new();
+    while (&mut input).take(1 << 20).read_to_end(&mut piece)? > 0 {
+        hasher.update(&piece);
+        piece.clear();
+    }
+    Ok(hasher.finish())
 }
 
 /// Fails with advice if other users of the machine can read or change a file.
@@ -97,16 +109,11 @@ impl<'p> NewFile<'p> {
         lang: Language,
     ) -> Result<Self, CommandError> {
         let mut file = Self::create(path, lang)?;
-        file.writer().write_all(bytes).map_err(|error| cannot_write(path, &error, lang))?;
+        file.file().write_all(bytes).map_err(|error| cannot_write(path, &error, lang))?;
         Ok(file)
     }
 
-    /// A writer for the file's content.
-    pub(super) fn writer(&mut self) -> &mut impl Write {
-        &mut self.file
-    }
-
-    /// The underlying file, for callers that need to seek or read it back.
+    /// The underlying file.
     pub(super) fn file(&mut self) -> &mut std::fs::File {
         self.file.as_file_mut()
     }

@@ -205,11 +205,8 @@ impl Inputs<'_> {
     }
 
     /// Checks the receipt's format and signature.
-    fn check_signature(
-        &self,
-        findings: &mut Findings,
-        anchor: &Anchor,
-    ) -> Result<(), CommandError> {
+    fn check_signature(&self, anchor: &Anchor) -> Result<Findings, CommandError> {
+        let mut findings = Findings::default();
         let note = read_note(self.file, self.lang)?;
         findings.is_other_poll = names_other_poll(&note, anchor.receipts.name());
         let outcome = if findings.is_other_poll {
@@ -227,7 +224,7 @@ impl Inputs<'_> {
             .to_owned()
         };
         findings.receipt = findings.step(lang.pick("回执签名", "Signature"), outcome, words, lang);
-        Ok(())
+        Ok(findings)
     }
 
     /// Checks that a checkpoint was signed with the log's key.
@@ -298,10 +295,9 @@ impl Inputs<'_> {
 
     /// Checks the receipt offline, against the files in a folder.
     fn check_with_folder(&self, folder: &Path) -> Result<Findings, CommandError> {
-        let mut findings = Findings::default();
         let read = |name| read_small(&folder.join(name), MAX_FILE_BYTES, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
-        self.check_signature(&mut findings, &anchor)?;
+        let mut findings = self.check_signature(&anchor)?;
 
         let (Some(path), Some(receipt)) = (self.checkpoint, findings.receipt.clone()) else {
             return Ok(findings);

@@ -37,7 +37,6 @@ impl Inputs<'_> {
         })?;
 
         let client = &Client::new(format!("{origin}/api/v1/public/polls/{poll}"), self.lang);
-        let mut findings = Findings::default();
         let opening = client.get(&format!("opening/{OPENING}"))?;
         let election = client.get(&format!("opening/{ELECTION}"))?;
         let anchor = self.anchor(
@@ -46,7 +45,7 @@ impl Inputs<'_> {
             election.as_bytes(),
         )?;
 
-        self.check_signature(&mut findings, &anchor)?;
+        let mut findings = self.check_signature(&anchor)?;
         let Some(receipt) = findings.receipt.clone() else { return Ok(findings) };
 
         let head = match self.checkpoint {

@@ -1,11 +1,10 @@
 //! `yepiao backup FILE`: copies a SQLite database while it is in use, and checks the copy.
 //! `--rotate` is in [`rotate`].
 
-use std::io::{self, Read as _};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
@@ -16,7 +15,7 @@ use yepiao_store::{self as store, BackupError, Connection, TimeDelta, Timestamp}
 
 use super::{Explain as _, options, rotate};
 use crate::cli::args::{flag, option, path_argument};
-use crate::cli::files::{cannot_read, cannot_write, folder_of};
+use crate::cli::files::{self, cannot_read, cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::unix_seconds;
 
@@ -183,17 +182,9 @@ pub(super) fn copy_sqlite(
     Ok(chains)
 }
 
-/// Computes the SHA-256 of a file in pieces, because a backup can be larger than the memory of a
-/// small server.
+/// The SHA-256 of a file, in hexadecimal.
 pub(super) fn hash_file(path: &Path) -> io::Result<String> {
-    let mut file = std::fs::File::open(path)?;
-    let mut hash = Context::new(&SHA256);
-    let mut piece = Vec::new();
-    while (&mut file).take(1 << 20).read_to_end(&mut piece)? > 0 {
-        hash.update(&piece);
-        piece.clear();
-    }
-    Ok(hex::encode(hash.finish()))
+    Ok(files::digest(std::fs::File::open(path)?)?.to_string())
 }
 
 /// Renames a verified backup to `path`. Returns a report with the path, the file's SHA-256 and the

@@ -241,7 +241,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let outcome = hold(&plan, seed, time, outputs, Progress::start(lang)).map_err(failed)?;
 
     let json = serde_json::json!({ "people": outcome.people, "area": outcome.area });
-    std::io::Write::write_all(expected.writer(), format!("{json}\n").as_bytes())
+    std::io::Write::write_all(expected.file(), format!("{json}\n").as_bytes())
         .map_err(|error| cannot_write(expected_path, &error, lang))?;
     for file in [people, area, expected, record] {
         file.finish()?;

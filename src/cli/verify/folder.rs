@@ -31,16 +31,15 @@ impl Folder {
     }
 
     fn add_entries(&mut self, folder: &Path, prefix: &[u8], depth: usize) -> Result<(), FileError> {
-        let unreadable = |error| FileError::System(0, error);
-        for entry in fs::read_dir(folder).map_err(unreadable)? {
+        for entry in fs::read_dir(folder)? {
             self.entry_count = self.entry_count.saturating_add(1);
             if self.entry_count > MAX_ENTRIES || depth > MAX_DEPTH {
                 return Err(FileError::OtherFolder);
             }
 
-            let entry = entry.map_err(unreadable)?;
+            let entry = entry?;
             // This does not follow links, which could lead anywhere on the auditor's computer.
-            let metadata = entry.metadata().map_err(unreadable)?;
+            let metadata = entry.metadata()?;
             let mut path = [prefix, entry.file_name().as_encoded_bytes()].concat();
 
             if metadata.is_dir() {

@@ -4,15 +4,15 @@
 //! opening one without a writer would hang; a device never ends.
 
 use std::fs::{self, File};
-use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
+use std::io::{self, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
-use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_crypto::hash::Digest;
 use yepiao_election::log::note::{MAX_NOTE, NoteFault};
 use yepiao_election::record::container::ContainerFault;
 
 use super::sheet::group_digits;
-use crate::cli::files::as_link;
+use crate::cli::files::{self, as_link};
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 
@@ -65,6 +65,12 @@ pub(in crate::cli) enum FileError {
 
 /// The file that cannot be used, and why.
 pub(super) type InputError<'p> = (&'p Path, FileError);
+
+impl From<io::Error> for FileError {
+    fn from(error: io::Error) -> Self {
+        Self::System(0, error)
+    }
+}
 
 impl FileError {
     /// Explains why `bytes` could not be parsed as a receipt or checkpoint.
@@ -227,11 +233,11 @@ impl Input {
     }
 
     pub(super) fn from_file(mut file: File) -> Result<Self, FileError> {
-        let found = file.metadata().map_err(|error| FileError::System(0, error))?;
-        file.rewind().map_err(|error| FileError::System(0, error))?;
+        let found = file.metadata()?;
+        file.rewind()?;
 
         let mut start = Vec::new();
-        (&mut file).take(9).read_to_end(&mut start).map_err(|error| FileError::System(0, error))?;
+        (&mut file).take(9).read_to_end(&mut start)?;
         if start.is_empty() {
             return Err(FileError::Foreign(true));
         }
@@ -240,45 +246,31 @@ impl Input {
 
     /// Opens a file that must be an archive.
     pub(super) fn archive(path: &Path) -> Result<Self, FileError> {
-        Self::open(path).and_then(|input| {
-            if input.is_archive { Ok(input) } else { Err(FileError::Foreign(false)) }
-        })
+        let input = Self::open(path)?;
+        if input.is_archive { Ok(input) } else { Err(FileError::Foreign(false)) }
     }
 
     /// A second handle on the file. The two share their position, so seek before each use.
     pub(super) fn share(&self) -> Result<File, FileError> {
-        self.file.try_clone().map_err(|error| FileError::System(0, error))
+        Ok(self.file.try_clone()?)
     }
 
     /// The digest of the whole file.
     pub(super) fn digest(mut self) -> Result<Digest, FileError> {
-        let mut reader = self.read()?;
-        let mut hasher = Hasher::default();
-        loop {
-            let bytes = reader.fill_buf().map_err(|error| FileError::System(0, error))?;
-            let count = bytes.len();
-            if count == 0 {
-                return Ok(hasher.finish());
-            }
-            hasher.update(bytes);
-            reader.consume(count);
-        }
+        Ok(files::digest(self.read()?)?)
     }
 
     /// Reads up to `max_bytes` plus one byte, so that the caller can detect an oversized file.
     pub(in crate::cli) fn beginning(mut self, max_bytes: usize) -> Result<Vec<u8>, FileError> {
         let mut bytes = Vec::new();
         let max_bytes = u64::try_from(max_bytes).unwrap_or(u64::MAX).saturating_add(1);
-        self.read()?
-            .take(max_bytes)
-            .read_to_end(&mut bytes)
-            .map_err(|error| FileError::System(0, error))?;
+        self.read()?.take(max_bytes).read_to_end(&mut bytes)?;
         Ok(bytes)
     }
 
     /// Rewinds the file and returns a buffered reader.
     pub(in crate::cli) fn read(&mut self) -> Result<BufReader<&mut File>, FileError> {
-        self.file.rewind().map_err(|error| FileError::System(0, error))?;
+        self.file.rewind()?;
         Ok(BufReader::with_capacity(1 << 16, &mut self.file))
     }
 }

@@ -118,16 +118,16 @@ struct AnswerObject<'r> {
 }
 
 #[derive(Serialize)]
-pub(super) struct CheckObject {
-    check: &'static str,
-    status: &'static str,
-    examined: u64,
-    failures: u64,
-    findings: Vec<FindingObject>,
+pub(super) struct CheckObject<F = FindingObject> {
+    pub(super) check: &'static str,
+    pub(super) status: &'static str,
+    pub(super) examined: u64,
+    pub(super) failures: u64,
+    pub(super) findings: Vec<F>,
 }
 
 #[derive(Serialize)]
-struct FindingObject {
+pub(super) struct FindingObject {
     offset: u64,
     height: Option<Number>,
     message: String,

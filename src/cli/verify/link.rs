@@ -31,7 +31,7 @@ fn download(url: String, lang: Language) -> Result<File, FileError> {
     /// The size limit of a zip file without zip64.
     const MAX_RECORD: u64 = 4 << 30;
 
-    let mut file = tempfile::tempfile().map_err(|error| FileError::System(0, error))?;
+    let mut file = tempfile::tempfile()?;
     match crate::cli::client::Client::new(url.clone(), lang).download(&mut file, MAX_RECORD) {
         Ok(()) => Ok(file),
         Err(refused) => Err(FileError::NotDownloaded { url, reason: refused.text }),

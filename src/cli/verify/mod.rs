@@ -168,42 +168,33 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     // Check the output path now, because verification can take minutes.
     sheet.map(|sheet| ensure_absent(sheet, lang)).transpose()?;
 
-    let unusable = |culprit: &Path, obstacle: &FileError| {
-        if as_json {
-            let error = obstacle.line(culprit, Language::English);
-            print(&json::unusable(&path.to_string_lossy(), &error), lang)?;
-        }
-        Err(CommandError(obstacle.line(culprit, lang)))
+    let unusable = |(culprit, obstacle): InputError<'_>| {
+        let json =
+            json::unusable(&path.to_string_lossy(), &obstacle.line(culprit, Language::English));
+        let print_failure = if as_json { print(&json, lang).err() } else { None };
+        print_failure.unwrap_or_else(|| CommandError(obstacle.line(culprit, lang)))
     };
+    let in_subject = |obstacle| unusable((path, obstacle));
 
-    let Subject { contents, zip } = match Subject::open_or_download(path, lang) {
-        Ok(subject) => subject,
-        Err(obstacle) => return unusable(path, &obstacle),
-    };
+    let Subject { contents, zip } = Subject::open_or_download(path, lang).map_err(in_subject)?;
     // Only hash a record if the printable report needs its digest, since it can reach a gigabyte.
     let needs_digest = sheet.is_some() || matches!(contents, Contents::Evidence(_));
-    let digest = match zip.filter(|_| needs_digest).map(Input::digest).transpose() {
-        Ok(digest) => digest,
-        Err(obstacle) => return unusable(path, &obstacle),
-    };
+    let digest = zip.filter(|_| needs_digest).map(Input::digest).transpose().map_err(in_subject)?;
 
     match contents {
         Contents::Evidence(container) => {
             refuse_options(matches, &["against", "later", "stamp", "extract"], lang)?;
             let kept: Vec<&Path> = receipts.into_iter().chain(checkpoint).collect();
-            return match evidence::Checked::new(path, container, digest, &kept) {
-                Ok(checked) => checked.report(sheet, style, lang),
-                Err((culprit, obstacle)) => unusable(culprit, &obstacle),
-            };
+            let checked = evidence::Checked::new(path, container, digest, &kept);
+            return checked.map_err(unusable)?.report(sheet, style, lang);
         }
         Contents::Record(opened) => {
             let given =
                 record::Given { path, older, checkpoint, later, receipts, stamps, extracts };
-            let checked = match record::Checked::new(&given, opened, lang) {
-                Ok(checked) if matches.get_flag("exact") => checked.with_exact_areas(),
-                Ok(checked) => checked,
-                Err((culprit, obstacle)) => return unusable(culprit, &obstacle),
-            };
+            let mut checked = record::Checked::new(&given, opened, lang).map_err(unusable)?;
+            if matches.get_flag("exact") {
+                checked = checked.with_exact_areas();
+            }
             return record::report(&given, checked, digest, sheet, style, lang);
         }
         Contents::Archive => {}
@@ -217,11 +208,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     }
     refuse_options(matches, &["stamp", "extract", "report"], lang)?;
 
-    let checked = match Checked::new(path, older, lang) {
-        Ok(checked) => checked,
-        Err((culprit, obstacle)) => return unusable(culprit, &obstacle),
-    };
-    let Checked { report, against } = &checked;
+    let (report, against) = &check_archive(path, older, lang).map_err(unusable)?;
     let valid = report.is_valid() && against.as_ref().is_none_or(Against::holds);
 
     let text = if as_json {
@@ -249,31 +236,23 @@ fn refuse_options(
     ])))
 }
 
-/// The results of checking an archive.
-struct Checked {
-    report: Report,
-    against: Option<Against>,
-}
+/// Checks the archive at `path`. An error names the unusable file and the reason.
+fn check_archive<'p>(
+    path: &'p Path,
+    older: Option<&'p Path>,
+    lang: Language,
+) -> Result<(Report, Option<Against>), InputError<'p>> {
+    let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
+    // Compare first, so that an unreadable copy is reported before the slow audit starts.
+    let against = older.map(|older| Against::compare(older, path, &mut newer)).transpose()?;
 
-impl Checked {
-    /// Checks the archive at `path`. An error names the unusable file and the reason.
-    fn new<'p>(
-        path: &'p Path,
-        older: Option<&'p Path>,
-        lang: Language,
-    ) -> Result<Self, InputError<'p>> {
-        let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
-        // Compare first, so that an unreadable copy is reported before the slow audit starts.
-        let against = older.map(|older| Against::compare(older, path, &mut newer)).transpose()?;
+    let mut line = Line::new(lang, newer.length);
+    let mut watched = ErrorTracker::new(newer.read().map_err(|obstacle| (path, obstacle))?);
+    let report = audit(BufReader::new(&mut watched), &mut |progress| line.update(progress));
+    drop(line);
 
-        let mut line = Line::new(lang, newer.length);
-        let mut watched = ErrorTracker::new(newer.read().map_err(|obstacle| (path, obstacle))?);
-        let report = audit(BufReader::new(&mut watched), &mut |progress| line.update(progress));
-        drop(line);
-
-        match watched.obstacle() {
-            Some(obstacle) => Err((path, obstacle)),
-            None => Ok(Self { report, against }),
-        }
+    match watched.obstacle() {
+        Some(obstacle) => Err((path, obstacle)),
+        None => Ok((report, against)),
     }
 }

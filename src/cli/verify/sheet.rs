@@ -136,6 +136,14 @@ pub(super) const fn name_verdict(verdict: MatterVerdict, lang: Language) -> &'st
     }
 }
 
+pub(super) const fn to_status(verdict: Verdict) -> Status {
+    match verdict {
+        Verdict::Valid => Status::Passed,
+        Verdict::Incomplete => Status::Impossible,
+        Verdict::Invalid => Status::Failed,
+    }
+}
+
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
@@ -176,14 +184,6 @@ impl Sheet {
         self.codes.iter().chain(&self.main_code)
     }
 
-    const fn status(&self) -> Status {
-        match self.verdict {
-            Verdict::Valid => Status::Passed,
-            Verdict::Incomplete => Status::Impossible,
-            Verdict::Invalid => Status::Failed,
-        }
-    }
-
     fn write_text_figures(&self) -> String {
         let mut text = String::new();
         if !self.rows.is_empty() {
@@ -199,7 +199,7 @@ impl Sheet {
     pub(super) fn to_brief_text(&self) -> String {
         let lang = self.lang;
         let colour = if self.verdict == Verdict::Valid { GOOD } else { BAD };
-        let headline = wrap_hanging(&format!("{} ", sign(self.status())), &self.headline);
+        let headline = wrap_hanging(&format!("{} ", sign(to_status(self.verdict))), &self.headline);
         let mut lines = vec![
             format!("{}\n", paint(colour, headline.trim_end())),
             wrap_hanging("  ", &self.caveat),
@@ -328,7 +328,7 @@ impl Sheet {
     fn to_html(&self, now: i64) -> String {
         let lang = self.lang;
         let [checked, unproved, codes_heading] = self.headings();
-        let status = self.status();
+        let status = to_status(self.verdict);
         let findings = write_terms(self.list_findings().map(|Finding { status, name, text }| {
             let colour = choose_colour(*status);
             (format!("<span class=\"{colour}\">{}</span> {name}", sign(*status)), escape(text))

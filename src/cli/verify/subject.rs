@@ -78,8 +78,7 @@ impl Subject {
             let folder = Folder::open(path)?;
             let listing = folder.listing.clone();
             let bytes: Box<dyn Bytes> = Box::new(folder);
-            Container::open_unpacked(ErrorTracker::new(bytes), &listing, limit)
-                .map_err(|error| FileError::System(0, error))
+            Ok(Container::open_unpacked(ErrorTracker::new(bytes), &listing, limit)?)
         })?;
         let contents = contents.ok_or(FileError::OtherFolder)?;
 

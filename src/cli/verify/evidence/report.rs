@@ -14,7 +14,7 @@ use super::{Checked, words};
 use crate::cli::prelude::*;
 use crate::cli::verify::figures::{Row, describe_electorate};
 use crate::cli::verify::sheet::{
-    Code, FILE_CODE_ADVICE, Finding, Sheet, format_time, name_verdict, shorten,
+    Code, FILE_CODE_ADVICE, Finding, Sheet, format_time, name_verdict, shorten, to_status,
 };
 
 /// The maximum length of a quotation from a notice.
@@ -54,12 +54,9 @@ pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
     sheet
 }
 
-fn add_finding(sheet: &mut Sheet, status: Status, name: Text, text: Text<String>) {
-    sheet.findings.push(Finding {
-        status,
-        name: sheet.lang.select(name),
-        text: sheet.lang.select(text),
-    });
+fn add_finding(sheet: &mut Sheet, status: Status, name: Text, text: Text<impl AsRef<str>>) {
+    let lang = sheet.lang;
+    sheet.findings.push(Finding::new(status, lang.select(name), lang.select(text).as_ref()));
 }
 
 fn add_fault(sheet: &mut Sheet, error: &EvidenceError) {
@@ -135,12 +132,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     }
     if checked.kept.is_empty() {
         let text = ["本次没有核对回执或印出的公告。", "No receipt or printed notice was compared."];
-        add_finding(
-            sheet,
-            Status::Impossible,
-            ["回执、公告", "Saved copies"],
-            text.map(str::to_owned),
-        );
+        add_finding(sheet, Status::Impossible, ["回执、公告", "Saved copies"], text);
     }
 
     for (file, stamp) in &evidence.stamps {
@@ -382,7 +374,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
             "按每份答复和结束时的业主名单重算，与签名的合计和汇总表一致。",
             "A recount of the responses agrees with the signed totals and the table.",
         ];
-        add_finding(sheet, Status::Passed, ["合计", "Totals"], text.map(str::to_owned));
+        add_finding(sheet, Status::Passed, ["合计", "Totals"], text);
         sheet.rows_heading = lang.pick("重算的结果", "Recounted result");
     } else {
         sheet.limits.push(words::NOT_RECOUNTED);
@@ -392,7 +384,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
     if list.disclosure.is_some() {
         let text =
             ["公布的结果与签名的合计一致。", "The posted result agrees with the signed totals."];
-        add_finding(sheet, Status::Passed, ["结果公告", "Posted result"], text.map(str::to_owned));
+        add_finding(sheet, Status::Passed, ["结果公告", "Posted result"], text);
     }
 
     sheet.electorate = if list.has_roll {
@@ -476,11 +468,7 @@ fn add_saved_proof(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: O
     let number = kept.number();
     let time = format_time(kept.time(), lang);
     let [zh, en] = words::describe_outcome(kept, outcome);
-    let status = match outcome.verdict() {
-        Verdict::Valid => Status::Passed,
-        Verdict::Incomplete => Status::Impossible,
-        Verdict::Invalid => Status::Failed,
-    };
+    let status = to_status(outcome.verdict());
 
     let (name, text) = match kept.claim {
         Claim::Receipt(_) => (

@@ -1,6 +1,7 @@
 //! The JSON report on a record, in the format `yepiao/verify-record/v1`. [`DESCRIPTION`] documents
 //! its fields.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
@@ -120,11 +121,11 @@ struct Object<'r> {
     notes: Vec<Sentence>,
     remarks: RemarksObject<'r>,
     statement: Option<String>,
-    checks: Vec<RecordCheckObject<'r>>,
+    checks: Vec<CheckObject<Finding<'r>>>,
     archives: Archives,
     files: &'r BTreeMap<String, Digest>,
     against: Option<Against>,
-    checkpoint: Option<Kept>,
+    checkpoint: Option<Kept<'r>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     later: Option<Since>,
     receipt: Option<&'r KeptReceipt>,
@@ -187,15 +188,6 @@ struct Cancelled<'r> {
 }
 
 #[derive(Serialize)]
-struct RecordCheckObject<'r> {
-    check: &'static str,
-    status: &'static str,
-    examined: u64,
-    failures: u64,
-    findings: Vec<Finding<'r>>,
-}
-
-#[derive(Serialize)]
 struct Finding<'r> {
     file: &'r str,
     message: String,
@@ -217,8 +209,8 @@ struct Against {
 }
 
 #[derive(Serialize)]
-struct Kept {
-    file: String,
+struct Kept<'r> {
+    file: Cow<'r, str>,
     holds: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     size: Option<u64>,
@@ -311,13 +303,7 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             let size = outcome.as_ref().ok().map(|checkpoint| checkpoint.size);
             let message = outcome.as_ref().err().map(ToString::to_string);
             let lost_by = kept.lost.map(|loss| loss.index);
-            Kept {
-                file: file.to_string_lossy().into_owned(),
-                holds: message.is_none(),
-                size,
-                message,
-                lost_by,
-            }
+            Kept { file: file.to_string_lossy(), holds: message.is_none(), size, message, lost_by }
         }),
         later: checked.later.as_ref().map(|outcome| Since {
             holds: outcome.is_ok(),
@@ -365,8 +351,8 @@ fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {
     receipts
 }
 
-fn check_object(result: &RecordCheckResult) -> RecordCheckObject<'_> {
-    RecordCheckObject {
+fn check_object(result: &RecordCheckResult) -> CheckObject<Finding<'_>> {
+    CheckObject {
         check: result.check.code(),
         status: result.status.code(),
         examined: result.examined,

@@ -168,13 +168,11 @@ impl Checked {
         let record = audit(&newer, &mut |progress| line.update(progress));
         drop(line);
 
-        let against = match (&older, given.older) {
-            (Some(older), Some(older_path)) => {
-                let compared = compare(older, &newer, &record.leaf_hashes);
-                Some(compared.map_err(|error| (older_path, FileError::System(0, error)))?)
-            }
-            _ => None,
+        let compare_with = |(older, older_path): (&Record<Source>, &'p Path)| {
+            compare(older, &newer, &record.leaf_hashes)
+                .map_err(|error| (older_path, FileError::from(error)))
         };
+        let against = older.as_ref().zip(given.older).map(compare_with).transpose()?;
         if let Some(obstacle) = newer.into_inner().obstacle() {
             return Err((path, obstacle));
         }
