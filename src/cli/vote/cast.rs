@@ -10,7 +10,8 @@ use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
 
 use super::Poll;
-use super::report::VoteError;
+use super::report::{Outcome, Status, VoteError};
+use super::session::string_field;
 use crate::cli::client::{Client, RequestError};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
@@ -70,28 +71,30 @@ pub(super) fn cast(
     }
 }
 
-/// Saves the receipt before anything else can fail, then verifies it. Returns whether it could also
-/// be checked against the public log.
+/// Saves the receipt before anything else can fail, then verifies it.
 pub(super) fn save_and_verify_receipt(
     client: &Client,
     poll: &Poll,
-    text: &str,
+    answer: &Value,
     tracker: &str,
     path: Option<&Path>,
     lang: Language,
-) -> Result<bool, CommandError> {
+) -> Result<Outcome, CommandError> {
+    let receipt = string_field(answer, "receipt");
     if let Some(path) = path {
-        NewFile::with_content(path, text.as_bytes(), lang)?.finish()?;
+        NewFile::with_content(path, receipt.as_bytes(), lang)?.finish()?;
     }
 
     let heading = lang.pick(
         "回执不对，请保留并告诉计票人",
         "the receipt is invalid; save it and report this to the tellers",
     );
-    verify_receipt(client, poll, text, tracker, lang)
-        .map_err(|fault| CommandError(format!("{heading}: {fault}")))
+    let in_log = verify_receipt(client, poll, &receipt, tracker, lang)
+        .map_err(|fault| CommandError(format!("{heading}: {fault}")))?;
+    Ok(Outcome { status: Status::Cast, tracker: tracker.to_owned(), receipt, in_log })
 }
 
+/// Returns whether the receipt could also be checked against the public log.
 fn verify_receipt(
     client: &Client,
     poll: &Poll,

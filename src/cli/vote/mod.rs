@@ -11,13 +11,13 @@ pub(super) mod link;
 mod report;
 pub(super) mod session;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use chacha20::ChaCha20Rng;
 use link::Link;
 use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
-use session::{Slip, string_field};
+use session::Voter;
 use yepiao_crypto::group::{Point, Scalar};
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::seed::Seed;
@@ -128,21 +128,12 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     let registration_key = key_file.map(|path| vault::read_secret(path, lang)).transpose()?;
 
     let server = matches.get_one::<String>("server").map_or(link.origin.as_str(), String::as_str);
-    let client = Client::new(
-        format!("{}/api/v1/public/polls/{}", server.trim_end_matches('/'), link.poll),
-        lang,
-    );
+    let polls_url = format!("{}/api/v1/public/polls", server.trim_end_matches('/'));
+    let client = Client::new(format!("{polls_url}/{}", link.poll), lang);
     let poll = Poll::fetch(&client, &link, lang)?;
 
-    let secret = link.credential.secret(&link.poll);
-    let point = Point::generator_times(&secret);
-    let slip = Slip {
-        origin: &link.origin,
-        serial: &link.serial,
-        secret: &secret,
-        credential: point.encode(),
-    };
-    if poll.people.find(&slip.credential).is_none() {
+    let voter = Voter::new(&client, &poll.election, &link);
+    if poll.people.find(&voter.credential).is_none() {
         let what = lang.pick(
             "通知单上的资格码不在本次表决的名单上",
             "the slip's credential is not on this poll's list",
@@ -157,11 +148,16 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     }
 
     let mut rng = random(lang)?;
-    let session = session::begin(&client, &poll.election, &slip, &mut rng)?;
+    let session = voter.begin(&mut rng)?;
     let lost = matches.get_flag("lost-receipt");
     match &session.tracker {
         Some(tracker) if lost || session.is_blocked => {
-            return fetch_lost_receipt(&client, &poll, tracker, path, lang);
+            let missing = lang.pick("公开记录里没有这张选票", "the log has no such ballot");
+            let answer = cast::find_receipt(&client, tracker)?;
+            let answer = answer.ok_or_else(|| VoteError::new(missing))?;
+            let outcome =
+                cast::save_and_verify_receipt(&client, &poll, &answer, tracker, path, lang)?;
+            return Ok(Outcome { status: Status::AlreadyCast, ..outcome });
         }
         None if lost => {
             return Err(VoteError::new(
@@ -172,7 +168,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     }
 
     let questions = &poll.election.parameters().questions;
-    let polls = Client::new(format!("{}/api/v1/public/polls", server.trim_end_matches('/')), lang);
+    let polls = Client::new(polls_url, lang);
     warn_about_struck_candidates(&polls.get(&link.poll)?, lang);
     let selections: Vec<Selection> = match matches.get_one::<PathBuf>("choices") {
         None => ask::choices(questions, lang)?,
@@ -184,10 +180,11 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
         session::exchange(&client, "check", &body)?
     } else {
         let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
-        session::verify_identity(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?
+        session::verify_identity(&voter, &session, chosen, &mut rng, lang)?
     };
 
-    let ballot = make_ballot(&Sealer::new(&poll.election), &secret, &selections, &mut rng, lang)?;
+    let sealer = Sealer::new(&poll.election);
+    let ballot = make_ballot(&sealer, &voter.secret, &selections, &mut rng, lang)?;
     let hints = (!matches.get_flag("compact"))
         .then(|| Hints::of_ballot(&poll.election, &ballot))
         .transpose();
@@ -196,9 +193,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     let tracker = tracker(&ballot);
 
     let answer = cast::cast(&client, &token, &body, &tracker, lang)?;
-    let receipt = string_field(&answer, "receipt");
-    let in_log = cast::save_and_verify_receipt(&client, &poll, &receipt, &tracker, path, lang)?;
-    Ok(Outcome { status: Status::Cast, tracker, receipt, in_log })
+    Ok(cast::save_and_verify_receipt(&client, &poll, &answer, &tracker, path, lang)?)
 }
 
 /// Encrypts the choices, and signs the ballot with the credential's secret.
@@ -215,24 +210,6 @@ pub(super) fn make_ballot(
 
     let ballot = sealed.sign(secret, rng).and_then(|ballot| to_canonical(&ballot));
     ballot.map_err(|fault| CommandError(fault.say(lang)))
-}
-
-/// Fetches the receipt of the last ballot that was cast with the slip. Casts nothing.
-fn fetch_lost_receipt(
-    client: &Client,
-    poll: &Poll,
-    tracker: &str,
-    path: Option<&Path>,
-    lang: Language,
-) -> Result<Outcome, VoteError> {
-    let answer = cast::find_receipt(client, tracker)?;
-    let answer = answer.ok_or_else(|| {
-        CommandError::new(lang.pick("公开记录里没有这张选票", "the log has no such ballot"))
-    })?;
-
-    let receipt = string_field(&answer, "receipt");
-    let in_log = cast::save_and_verify_receipt(client, poll, &receipt, tracker, path, lang)?;
-    Ok(Outcome { status: Status::AlreadyCast, tracker: tracker.to_owned(), receipt, in_log })
 }
 
 /// Warns about candidates who can no longer be elected, because their names are still on the

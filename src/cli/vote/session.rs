@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
-use yepiao_crypto::group::{Encoding, Scalar};
+use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_election::parameters::Election;
 use yepiao_election::possession::Possession;
 use zeroize::Zeroizing;
 
 use super::ask;
+use super::link::Link;
 use super::report::VoteError;
 use crate::cli::client::{Client, RequestError};
 use crate::cli::prelude::*;
@@ -19,16 +20,16 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(3);
 /// How many times to check before giving up.
 const MAX_CHECKS: u32 = 600;
 
-/// The values read or derived from a voting slip.
-pub(in crate::cli) struct Slip<'s> {
-    /// The origin of the slip's link.
-    pub(in crate::cli) origin: &'s str,
-    /// The serial number, as printed.
-    pub(in crate::cli) serial: &'s str,
+/// Somebody who holds a slip for a poll.
+pub(in crate::cli) struct Voter<'v> {
+    /// A client for the poll's public routes.
+    client: &'v Client,
+    election: &'v Election,
+    link: &'v Link,
     /// The credential's secret key, x in the protocol.
-    pub(in crate::cli) secret: &'s Scalar,
+    pub(in crate::cli) secret: Zeroizing<Scalar>,
     /// The public credential, X in the protocol.
-    pub(in crate::cli) credential: Encoding,
+    pub(super) credential: Encoding,
 }
 
 /// A session that is waiting for the second factor.
@@ -57,63 +58,75 @@ pub(in crate::cli) fn exchange(
     Ok(Zeroizing::new(string_field(&token, "access_token")))
 }
 
-/// Fetches a nonce and returns it with a proof of possession of the credential.
-fn build_proof(
-    client: &Client,
-    election: &Election,
-    slip: &Slip<'_>,
-    rng: &mut ChaCha20Rng,
-) -> Result<(String, Value), RequestError> {
-    let nonce = string_field(&client.post("challenges", &json!({}), None)?, "nonce");
-    let possession = Possession {
-        weborigin: slip.origin,
-        phi: election.phi(),
-        credential: &slip.credential,
-        nonce: &nonce,
-    };
-    let proof = possession.prove(slip.secret, &Zeroizing::new(Scalar::random(rng)));
-    let proof =
-        json!({ "challenge": proof.challenge.to_string(), "response": proof.response.to_string() });
-    Ok((nonce, proof))
-}
+impl<'v> Voter<'v> {
+    pub(in crate::cli) fn new(client: &'v Client, election: &'v Election, link: &'v Link) -> Self {
+        let secret = link.credential.secret(&link.poll);
+        let credential = Point::generator_times(&secret).encode();
+        Self { client, election, link, secret, credential }
+    }
 
-/// Begins a session.
-pub(in crate::cli) fn begin(
-    client: &Client,
-    election: &Election,
-    slip: &Slip<'_>,
-    rng: &mut ChaCha20Rng,
-) -> Result<Session, RequestError> {
-    let (nonce, proof) = build_proof(client, election, slip, rng)?;
-    let body = json!({
-        "credential": slip.credential.to_string(),
-        "serial": slip.serial,
-        "nonce": nonce,
-        "proof": proof
-    });
-    let response = client.post("cast-sessions", &body, None)?;
+    /// Fetches a nonce and returns it with a proof of possession of the credential.
+    fn build_proof(&self, rng: &mut ChaCha20Rng) -> Result<(String, Value), RequestError> {
+        let nonce = string_field(&self.client.post("challenges", &json!({}), None)?, "nonce");
+        let possession = Possession {
+            weborigin: &self.link.origin,
+            phi: self.election.phi(),
+            credential: &self.credential,
+            nonce: &nonce,
+        };
+        let proof = possession.prove(&self.secret, &Zeroizing::new(Scalar::random(rng)));
+        let proof = json!({ "challenge": proof.challenge.to_string(), "response": proof.response.to_string() });
+        Ok((nonce, proof))
+    }
 
-    let levels = response.get("levels").and_then(Value::as_array).cloned().unwrap_or_default();
-    Ok(Session {
-        secret: Zeroizing::new(string_field(&response, "session")),
-        pairing: string_field(&response, "pairing"),
-        levels: levels.iter().filter_map(|level| level.as_str().map(str::to_owned)).collect(),
-        tracker: response.get("tracker").and_then(Value::as_str).map(str::to_owned),
-        is_blocked: response.get("hindrance").is_some(),
-    })
+    /// Begins a session.
+    pub(in crate::cli) fn begin(&self, rng: &mut ChaCha20Rng) -> Result<Session, RequestError> {
+        let (nonce, proof) = self.build_proof(rng)?;
+        let body = json!({
+            "credential": self.credential.to_string(),
+            "serial": self.link.serial.as_str(),
+            "nonce": nonce,
+            "proof": proof
+        });
+        let response = self.client.post("cast-sessions", &body, None)?;
+
+        let levels = response.get("levels").and_then(Value::as_array).cloned().unwrap_or_default();
+        Ok(Session {
+            secret: Zeroizing::new(string_field(&response, "session")),
+            pairing: string_field(&response, "pairing"),
+            levels: levels.iter().filter_map(|level| level.as_str().map(str::to_owned)).collect(),
+            tracker: response.get("tracker").and_then(Value::as_str).map(str::to_owned),
+            is_blocked: response.get("hindrance").is_some(),
+        })
+    }
+
+    /// Gets the token for casting. It fails with `not_recognised` until the voter is confirmed.
+    pub(in crate::cli) fn fetch_token(
+        &self,
+        session: &Session,
+        rng: &mut ChaCha20Rng,
+    ) -> Result<Zeroizing<String>, RequestError> {
+        let (nonce, proof) = self.build_proof(rng)?;
+        let body = json!({
+            "session": session.secret.as_str(),
+            "credential": self.credential.to_string(),
+            "nonce": nonce,
+            "proof": proof
+        });
+        exchange(self.client, "token", &body)
+    }
 }
 
 /// Completes the second factor, using the chosen ID method or the first one that the poll accepts.
 /// Returns the token for casting.
 pub(super) fn verify_identity(
-    client: &Client,
-    election: &Election,
-    slip: &Slip<'_>,
+    voter: &Voter<'_>,
     session: &Session,
     chosen: Option<&str>,
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Zeroizing<String>, VoteError> {
+    let client = voter.client;
     let accepts = |level: &str| session.levels.iter().any(|known| known == level);
     let is_official_only = session.levels.as_slice() == ["official"];
     let request = |path| client.post(path, &json!({ "session": session.secret.as_str() }), None);
@@ -125,7 +138,7 @@ pub(super) fn verify_identity(
             "open this link in a browser, then return here to continue",
         );
         print_error(&format!("{what}: {}", string_field(&sent, "address")));
-        return wait_for_confirmation(client, election, slip, session, rng, lang);
+        return wait_for_confirmation(voter, session, rng, lang);
     }
 
     if accepts("sms") && chosen.is_none() {
@@ -157,7 +170,7 @@ pub(super) fn verify_identity(
             "登记对这次表决有效的，可以改用 --key-file。",
             "if you have a registration that counts in this poll, use --key-file instead.",
         ));
-        return wait_for_confirmation(client, election, slip, session, rng, lang);
+        return wait_for_confirmation(voter, session, rng, lang);
     }
 
     if !accepts("digits") {
@@ -201,35 +214,15 @@ fn build_code_prompt(sent: &Value, lang: Language) -> String {
     }
 }
 
-/// Gets the token for casting. It fails with `not_recognised` until the voter is confirmed.
-pub(in crate::cli) fn fetch_token(
-    client: &Client,
-    election: &Election,
-    slip: &Slip<'_>,
-    session: &Session,
-    rng: &mut ChaCha20Rng,
-) -> Result<Zeroizing<String>, RequestError> {
-    let (nonce, proof) = build_proof(client, election, slip, rng)?;
-    let body = json!({
-        "session": session.secret.as_str(),
-        "credential": slip.credential.to_string(),
-        "nonce": nonce,
-        "proof": proof
-    });
-    exchange(client, "token", &body)
-}
-
 /// Waits until a witness or a real-name service has confirmed the voter's identity.
 fn wait_for_confirmation(
-    client: &Client,
-    election: &Election,
-    slip: &Slip<'_>,
+    voter: &Voter<'_>,
     session: &Session,
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Zeroizing<String>, VoteError> {
     for _ in 0..MAX_CHECKS {
-        match fetch_token(client, election, slip, session, rng) {
+        match voter.fetch_token(session, rng) {
             Ok(token) => return Ok(token),
             Err(refused) if refused.code == "not_recognised" => std::thread::sleep(CHECK_INTERVAL),
             Err(refused) => return Err(refused.into()),

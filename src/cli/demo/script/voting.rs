@@ -6,7 +6,6 @@ use std::fmt::Display;
 use rayon::ThreadPoolBuilder;
 use rayon::prelude::*;
 use serde_json::json;
-use yepiao_crypto::group::Point;
 use yepiao_election::ballot::make::{Sealer, Selection};
 use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
@@ -94,16 +93,9 @@ impl Booth<'_> {
         let rng = &mut random(stage.lang)?;
 
         let link = Link::parse(&voter.slip.link).ok_or_else(|| to_error(&voter.slip.serial))?;
-        let secret = link.credential.secret(&link.poll);
-        let credential = Point::generator_times(&secret);
-        let slip = session::Slip {
-            origin: &link.origin,
-            serial: &link.serial,
-            secret: &secret,
-            credential: credential.encode(),
-        };
+        let holder = session::Voter::new(client, election, &link);
 
-        let session = session::begin(client, election, &slip, rng)?;
+        let session = holder.begin(rng)?;
         if session.is_blocked || session.tracker.is_some() {
             return Ok(false);
         }
@@ -112,13 +104,14 @@ impl Booth<'_> {
             Some(phone) => self.enter_code(&session, phone)?,
             None => {
                 let [teller, _] = &stage.tellers;
-                let attestation = json!({ "serial": slip.serial, "pairing": session.pairing });
+                let attestation =
+                    json!({ "serial": link.serial.as_str(), "pairing": session.pairing });
                 teller.post(&stage.in_poll("attestations"), &attestation)?;
-                session::fetch_token(client, election, &slip, &session, rng)?
+                holder.fetch_token(&session, rng)?
             }
         };
 
-        let ballot = make_ballot(&self.sealer, &secret, &voter.choices, rng, stage.lang)?;
+        let ballot = make_ballot(&self.sealer, &holder.secret, &voter.choices, rng, stage.lang)?;
         let body = json!({ "ballot": String::from_utf8_lossy(&ballot) });
         client.post("ballots", &body, Some(&token))?;
         Ok(true)
