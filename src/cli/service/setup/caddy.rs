@@ -83,11 +83,8 @@ fn find_conflict(
 }
 
 /// Writes the configuration. Returns whether Caddy must be restarted.
-pub(super) fn configure(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &SetupPlan,
-) -> Result<bool, CommandError> {
+pub(super) fn configure(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<bool, CommandError> {
+    let machine = &plan.machine;
     if matches!(plan.https, HttpsMode::OwnProxy) {
         let upstream = plan.local_address();
         dialogue.warn([

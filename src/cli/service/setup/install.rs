@@ -43,6 +43,7 @@ const PACKAGE_FILES: [(&str, &str, u32); 4] = [
 /// The configuration to write. It starts as the machine's current configuration, and the answers
 /// modify it.
 pub(super) struct SetupPlan {
+    pub(super) machine: Machine,
     pub(super) settings: SettingsFile,
     /// The text of the secrets file.
     pub(super) secrets: Zeroizing<String>,
@@ -51,7 +52,7 @@ pub(super) struct SetupPlan {
 }
 
 impl SetupPlan {
-    pub(super) fn read(machine: &Machine, lang: Language) -> Result<Self, CommandError> {
+    pub(super) fn read(machine: Machine, lang: Language) -> Result<Self, CommandError> {
         let text = machine.read(SETTINGS)?;
         let settings =
             SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
@@ -79,7 +80,13 @@ impl SetupPlan {
             );
             CommandError(format!("{path}: {what} ({fault})"))
         })?;
-        Ok(Self { settings, secrets, domain: Domain::default(), https: HttpsMode::Automatic })
+        Ok(Self {
+            machine,
+            settings,
+            secrets,
+            domain: Domain::default(),
+            https: HttpsMode::Automatic,
+        })
     }
 
     pub(super) fn secrets_file(&self) -> &str {
@@ -128,11 +135,8 @@ fn add_user(lang: Language) -> Result<(), CommandError> {
 
 /// Writes all files. The settings file is written after the files and folders that it refers to, so
 /// the service can still start after an interruption. Returns whether Caddy must be restarted.
-pub(super) fn write_files(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &SetupPlan,
-) -> Result<bool, CommandError> {
+pub(super) fn write_files(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<bool, CommandError> {
+    let machine = &plan.machine;
     if machine.is_real() && machine.find_user(USER).is_none() {
         add_user(dialogue.lang)?;
     }
@@ -166,5 +170,5 @@ pub(super) fn write_files(
     dialogue
         .say([&format!("\n设置已保存：{SETTINGS}"), &format!("\nSettings saved to {SETTINGS}")])?;
 
-    caddy::configure(dialogue, machine, plan)
+    caddy::configure(dialogue, plan)
 }

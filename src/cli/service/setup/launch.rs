@@ -6,7 +6,7 @@ use crate::cli::prelude::*;
 use crate::cli::service::setup::caddy::HttpsMode;
 use crate::cli::service::setup::dialogue::{Dialogue, parse_yes_or_no};
 use crate::cli::service::setup::install::SetupPlan;
-use crate::cli::service::setup::machine::{self, Machine, ProgramOutput};
+use crate::cli::service::setup::machine::{self, ProgramOutput};
 use crate::cli::service::setup::questions::ALERT_VARIABLE;
 use crate::cli::service::setup::sms;
 use crate::cli::{client, qr};
@@ -18,10 +18,10 @@ const POLLING_INTERVAL: Duration = Duration::from_millis(500);
 
 pub(super) fn start_all(
     dialogue: &Dialogue<'_>,
-    machine: &Machine,
     plan: &SetupPlan,
     has_caddy_changed: bool,
 ) -> Result<(), CommandError> {
+    let machine = &plan.machine;
     let yepiao = |arguments: &[&str]| machine.run_yepiao(&plan.settings, arguments, "");
     if machine.has_systemd() {
         start_service(dialogue, plan)?;
@@ -41,7 +41,7 @@ pub(super) fn start_all(
         ])?;
     }
 
-    make_first_backup(dialogue, machine, plan)?;
+    make_first_backup(dialogue, plan)?;
 
     dialogue.say([
         "\n检查结果（以后在工作台的“系统”里看）：",
@@ -61,7 +61,7 @@ pub(super) fn start_all(
     let is_new = invite_outcome.is_success && !invite_outcome.output.trim().is_empty();
     let was_sent = dialogue.is_interactive
         && sms::find_provider(&plan.settings).is_some()
-        && offer_test_message(dialogue, machine, plan)?;
+        && offer_test_message(dialogue, plan)?;
     // Only enable sign-in codes on a new installation. On an existing one, API clients need tokens
     // first, so the operator decides when.
     let turns_on = is_new && was_sent && confirm_arrival(dialogue)?;
@@ -229,11 +229,8 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), CommandE
 
 /// Makes a backup, but only if the folder has none. Otherwise, on a server that has lost its
 /// database, the newest backup would be empty.
-fn make_first_backup(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &SetupPlan,
-) -> Result<(), CommandError> {
+fn make_first_backup(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), CommandError> {
+    let machine = &plan.machine;
     let folder = plan.settings.get("YEPIAO_BACKUP_DIR");
     let backups = yepiao_server::BackupFolder::new(machine.path(folder));
     if [backups.list_backups(), backups.list_unused()].iter().flatten().any(|list| !list.is_empty())
@@ -264,17 +261,13 @@ fn make_first_backup(
 }
 
 /// Offers to send a test SMS. Returns whether the provider accepted one.
-fn offer_test_message(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &SetupPlan,
-) -> Result<bool, CommandError> {
+fn offer_test_message(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<bool, CommandError> {
     let prompt = dialogue.lang.pick(
         "\n发一条测试短信。您的手机号（不发就按回车）：",
         "\nYour mobile number for a test message (Enter to skip): ",
     );
     while let Some(phone) = dialogue.read_line(prompt)?.filter(|phone| !phone.is_empty()) {
-        let send_outcome = machine.run_yepiao(&plan.settings, &["admin", "sms-test"], &phone);
+        let send_outcome = plan.machine.run_yepiao(&plan.settings, &["admin", "sms-test"], &phone);
         if send_outcome.is_success {
             return print(&send_outcome.output, dialogue.lang).map(|()| true);
         }

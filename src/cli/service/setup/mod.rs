@@ -108,9 +108,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         )));
     }
 
-    let mut plan = install::SetupPlan::read(&machine, lang)?;
-    questions::ask_all(&dialogue, &machine, &mut plan)?;
-    let has_caddy_changed = install::write_files(&dialogue, &machine, &plan)?;
-    launch::start_all(&dialogue, &machine, &plan, has_caddy_changed)?;
+    let mut plan = install::SetupPlan::read(machine, lang)?;
+    questions::ask_all(&dialogue, &mut plan)?;
+    let has_caddy_changed = install::write_files(&dialogue, &plan)?;
+    launch::start_all(&dialogue, &plan, has_caddy_changed)?;
     Ok(Exit::Good)
 }

@@ -43,11 +43,7 @@ const FORBIDDEN_BACKUP_FOLDERS: [&str; 9] = [
     "/var/lib/yepiao/secrets",
 ];
 
-pub(super) fn ask_all(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &mut SetupPlan,
-) -> Result<(), CommandError> {
+pub(super) fn ask_all(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), CommandError> {
     dialogue.explain([
         "设置业票，一共六个问题。直接按回车，就用 [ ] 里的答案；输入 - 是清空。\n\
          最后保存以前不会改动任何东西，随时可以按 Ctrl-C 退出。\n(English: yepiao setup --lang en)",
@@ -58,11 +54,11 @@ pub(super) fn ask_all(
 
     plan.settings.set("YEPIAO_LANG", dialogue.lang.pick("zh", "en"));
     let was_behind_proxy = plan.settings.get("YEPIAO_PUBLIC_URL").starts_with("https://");
-    ask_domain(dialogue, machine, plan)?;
-    ask_https(dialogue, machine, plan, was_behind_proxy)?;
+    ask_domain(dialogue, plan)?;
+    ask_https(dialogue, plan, was_behind_proxy)?;
     ask_operator(dialogue, plan)?;
     ask_filing_numbers(dialogue, plan)?;
-    let provider = sms::ask(dialogue, machine, plan)?;
+    let provider = sms::ask(dialogue, plan)?;
 
     dialogue.explain([
         "\n6/6 备份和提醒\n每天凌晨 3:30 自动备份。最好放在另一块硬盘上，并定期复制到这台服务器以外。",
@@ -71,7 +67,7 @@ pub(super) fn ask_all(
          them off this server regularly.",
     ])?;
     let previous_answer = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
-    let parse = |answer: &str| parse_backup_folder(answer, machine, dialogue.lang);
+    let parse = |answer: &str| parse_backup_folder(answer, &plan.machine, dialogue.lang);
     let folder =
         dialogue.ask("backup-dir", ["备份文件夹", "Backup folder"], previous_answer, parse)?;
     plan.settings.set("YEPIAO_BACKUP_DIR", &folder);
@@ -85,11 +81,7 @@ pub(super) fn ask_all(
     }
 }
 
-fn ask_domain(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &mut SetupPlan,
-) -> Result<(), CommandError> {
+fn ask_domain(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), CommandError> {
     dialogue.explain([
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
         "\n1/6 Domain\n\
@@ -110,7 +102,7 @@ fn ask_domain(
         ])?;
     }
 
-    if machine.is_real() && !domain.is_local() {
+    if plan.machine.is_real() && !domain.is_local() {
         // A cloud server does not know its public IP address, so print the DNS result for the
         // operator to check.
         let socket_addresses = (domain.name.as_str(), 0).to_socket_addrs().into_iter().flatten();
@@ -140,7 +132,6 @@ fn ask_domain(
 
 fn ask_https(
     dialogue: &Dialogue<'_>,
-    machine: &Machine,
     plan: &mut SetupPlan,
     was_behind_proxy: bool,
 ) -> Result<(), CommandError> {
@@ -160,7 +151,7 @@ fn ask_https(
         if dialogue.flag("certificate").is_some() { "files" } else { previous_answer };
     let choice = dialogue.choose("https", &HTTPS_CHOICES, previous_answer)?;
     plan.https = match choice {
-        "files" => HttpsMode::Files(ask_certificate(dialogue, machine, &plan.domain)?),
+        "files" => HttpsMode::Files(ask_certificate(dialogue, &plan.machine, &plan.domain)?),
         "proxy" => HttpsMode::OwnProxy,
         _ => HttpsMode::Automatic,
     };

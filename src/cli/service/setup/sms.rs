@@ -15,7 +15,6 @@ use crate::cli::service::Explain as _;
 use crate::cli::service::backup::read_system_clock;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
-use crate::cli::service::setup::machine::Machine;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
 
@@ -42,11 +41,7 @@ pub(super) fn find_provider(settings: &SettingsFile) -> Option<Provider> {
 }
 
 /// Asks the SMS questions until the settings are valid. Returns the label of the chosen option.
-pub(super) fn ask(
-    dialogue: &Dialogue<'_>,
-    machine: &Machine,
-    plan: &mut SetupPlan,
-) -> Result<Text, CommandError> {
+pub(super) fn ask(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<Text, CommandError> {
     dialogue.explain([
         "\n5/6 短信\n业主投票时要收短信验证码。还没有短信账户，就选 5。",
         "\n5/6 SMS\nOwners get a code by SMS when they vote. Choose 5 if you have no account yet.",
@@ -71,9 +66,9 @@ pub(super) fn ask(
             return Ok(LATER_LABEL);
         };
 
-        ask_provider_settings(dialogue, machine, plan, provider, previous_provider)?;
+        ask_provider_settings(dialogue, plan, provider, previous_provider)?;
         let is_good = match open_sender(dialogue, plan) {
-            Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
+            Ok(sender) => !plan.machine.is_real() || check_account(dialogue, &sender)?,
             Err(CommandError(why))
                 if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() =>
             {
@@ -96,7 +91,6 @@ pub(super) fn ask(
 
 fn ask_provider_settings(
     dialogue: &Dialogue<'_>,
-    machine: &Machine,
     plan: &mut SetupPlan,
     provider: Provider,
     previous_provider: Option<Provider>,
@@ -170,7 +164,8 @@ fn ask_provider_settings(
     }
 
     ask_signature(dialogue, plan, provider)?;
-    if machine.is_real() && dialogue.is_interactive && dialogue.flag("sms-keys-file").is_none() {
+    if plan.machine.is_real() && dialogue.is_interactive && dialogue.flag("sms-keys-file").is_none()
+    {
         ask_keys_until_accepted(dialogue, plan, provider)?;
     }
 
