@@ -36,37 +36,27 @@ fn ask(prompt: &str, lang: Language) -> Result<Option<String>, CommandError> {
     }
 }
 
-/// Whether the user entered the expected value.
-pub(super) enum Confirmation {
-    Right,
-    /// The mismatch has already been reported, and the command must stop.
-    Wrong,
-    /// No value was passed, and prompting is impossible.
-    Nothing,
-}
-
-/// Checks the `given` value, or prompts for one. `describe_mismatch` returns an error message if the value is
-/// incorrect.
+/// Checks the `given` value, or prompts for one. `describe_mismatch` returns an error message if
+/// the value is incorrect, which is printed. Fails with `missing` if prompting is impossible.
 pub(super) fn confirm_value(
     given: Option<&str>,
     prompt: &str,
+    missing: &str,
     describe_mismatch: impl Fn(&str) -> Option<String>,
     lang: Language,
-) -> Result<Confirmation, CommandError> {
+) -> Result<bool, CommandError> {
+    let is_right =
+        |value: &str| describe_mismatch(value).inspect(|fault| print_error(fault)).is_none();
     if let Some(given) = given {
-        let fault = describe_mismatch(given);
-        return Ok(fault.map_or(Confirmation::Right, |fault| {
-            print_error(&fault);
-            Confirmation::Wrong
-        }));
+        return Ok(is_right(given));
     }
 
     for _ in 0..ATTEMPTS {
-        let Some(typed) = ask(prompt, lang)? else { return Ok(Confirmation::Nothing) };
-        let Some(fault) = describe_mismatch(&typed) else { return Ok(Confirmation::Right) };
-        print_error(&fault);
+        if is_right(&ask(prompt, lang)?.ok_or_else(|| CommandError::new(missing))?) {
+            return Ok(true);
+        }
     }
-    Ok(Confirmation::Wrong)
+    Ok(false)
 }
 
 /// The digest that trustee number `speaker` reads out from the trustee page. It differs for each

@@ -76,21 +76,8 @@ impl<'p> NewVault<'p> {
     }
 }
 
-/// Writes an unencrypted file that only its owner can read. Fails if it already exists.
-pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), CommandError> {
-    write_new(path, bytes, private::temp_file_in, lang)
-}
-
-/// Like [`write_private`], for a file that must open wherever the vault beside it does.
-pub(super) fn write_portable(
-    path: &Path,
-    bytes: &[u8],
-    lang: Language,
-) -> Result<(), CommandError> {
-    write_new(path, bytes, private::portable_temp_file_in, lang)
-}
-
-fn write_new(
+/// Writes an unencrypted file with the permissions that `create_in` gives. Fails if it exists.
+pub(super) fn write_new(
     path: &Path,
     bytes: &[u8],
     create_in: fn(&Path) -> io::Result<NamedTempFile>,

@@ -4,9 +4,9 @@ use std::fs;
 
 use yepiao_election::participants::registrar::{PrivateList, Voters};
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
-use yepiao_platform::private::portable_temp_folder_in;
+use yepiao_platform::private::{portable_temp_file_in, portable_temp_folder_in, temp_file_in};
 
-use super::confirm::{Confirmation, confirm_value};
+use super::confirm::confirm_value;
 use super::files::{as_argument, as_utf8, cannot_write};
 use super::terminal::wrap_prose;
 use super::text::Chinese as _;
@@ -135,14 +135,11 @@ fn confirm_against_notice(
                 ])
             })
         };
-        match confirm_value(optional_text(matches, name), prompt, describe_mismatch, lang)? {
-            Confirmation::Right => {}
-            Confirmation::Wrong => return Ok(false),
-            Confirmation::Nothing => {
-                let text =
-                    lang.pick("请照公告写明", "copy the value from the notice and pass it with");
-                return Err(CommandError(format!("{text} --{name}")));
-            }
+        let advice = lang.pick("请照公告写明", "copy the value from the notice and pass it with");
+        let missing = format!("{advice} --{name}");
+        if !confirm_value(optional_text(matches, name), prompt, &missing, describe_mismatch, lang)?
+        {
+            return Ok(false);
         }
     }
     Ok(true)
@@ -179,7 +176,8 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
     let hidden = portable_temp_folder_in(parent, TEMP_PREFIX).map_err(write_error)?;
     let work = vault::work(matches, lang);
     NewVault::create(&hidden.path().join(PRIVATE), &text, &passphrase, work, lang)?.finish()?;
-    vault::write_portable(&hidden.path().join(POINTS), &public, lang)?;
+    // This file must open wherever the vault beside it does.
+    vault::write_new(&hidden.path().join(POINTS), &public, portable_temp_file_in, lang)?;
     vault::ensure_absent(folder, lang)?;
     fs::rename(hidden.path(), folder).map_err(write_error)?;
     // The folder has been renamed, so there is nothing to clean up.
@@ -223,7 +221,7 @@ fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandErr
     if !confirm_against_notice(list.weborigin(), list.uuid(), matches, lang)? {
         return Ok(Exit::Invalid);
     }
-    vault::write_private(out, list.slips().as_bytes(), lang)?;
+    vault::write_new(out, list.slips().as_bytes(), temp_file_in, lang)?;
 
     let count = list.len();
     let out = shown(out);

@@ -1,7 +1,7 @@
 //! The JSON report on a roll, printed as a single line.
 
 use serde_json::{Value, json};
-use yepiao_assembly::roll_import::{Preview, RowPosition};
+use yepiao_assembly::roll_import::{Correction, Preview, RowPosition, Waiting};
 use yepiao_election::roll::{Finding, Roll, UnitUse, masked_name};
 
 use crate::cli::terminal::json_line;
@@ -48,34 +48,20 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
     let count = |purpose| roll.units().iter().filter(|unit| unit.purpose == purpose).count();
     let total = roll.total();
     let parking = roll.totals().with_parking;
-    let place = |at: RowPosition| position_object(preview, at);
+    let place = |at: &RowPosition| with_position(preview, *at, json!({}));
 
-    let waiting: Vec<Value> = preview
-        .waiting
-        .iter()
-        .map(|wait| {
-            let mut value = place(wait.at);
-            set(&mut value, "code", json!(wait.code));
-            set(&mut value, "column", json!(wait.column));
-            set(&mut value, "found", json!(wait.found));
-            set(&mut value, "others", wait.others.iter().map(|at| json!(at.line)).collect());
-            value
-        })
-        .collect();
-
-    let corrected: Vec<Value> = preview
-        .corrected
-        .iter()
-        .map(|correction| {
-            let mut value = place(correction.at);
-            set(&mut value, "column", json!(correction.column));
-            set(&mut value, "from", json!(correction.from));
-            set(&mut value, "to", json!(correction.to));
-            set(&mut value, "code", json!(correction.code));
-            value
-        })
-        .collect();
-
+    let waiting =
+        preview.waiting.iter().map(|Waiting { at, code, column, found, others, .. }| {
+            let others: Vec<_> = others.iter().map(|other| other.line).collect();
+            let fields =
+                json!({ "code": code, "column": column, "found": found, "others": others });
+            with_position(preview, *at, fields)
+        });
+    let corrected =
+        preview.corrected.iter().map(|Correction { at, column, from, to, code, .. }| {
+            let fields = json!({ "column": column, "from": from, "to": to, "code": code });
+            with_position(preview, *at, fields)
+        });
     let causes = preview.causes().into_iter();
     let causes = causes.map(|cause| {
         json!({
@@ -96,10 +82,10 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
         "voters": total.people,
         "total_area_centi_m2": total.area,
         "with_parking": { "voters": parking.people, "total_area_centi_m2": parking.area },
-        "waiting": waiting,
-        "held": preview.held.iter().map(|at| place(*at)).collect::<Vec<_>>(),
-        "skipped": preview.skipped.iter().map(|at| place(*at)).collect::<Vec<_>>(),
-        "corrected": corrected,
+        "waiting": waiting.collect::<Vec<_>>(),
+        "held": preview.held.iter().map(place).collect::<Vec<_>>(),
+        "skipped": preview.skipped.iter().map(place).collect::<Vec<_>>(),
+        "corrected": corrected.collect::<Vec<_>>(),
         "overlaps": roll.findings().iter().filter_map(
             |finding| overlap(roll, finding)
         ).collect::<Vec<_>>(),
@@ -113,20 +99,16 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
     json_line(&report)
 }
 
-/// Returns `{"line": …}`, and includes the worksheet if the file has more than one.
-fn position_object(preview: &Preview, at: RowPosition) -> Value {
-    let mut value = json!({ "line": at.line });
-    if preview.layouts.len() > 1 {
-        set(&mut value, "table", json!(at.table));
-        set(&mut value, "sheet", json!(preview.layouts.get(at.table).map(|layout| &layout.sheet)));
+/// Adds the line to an object, and the worksheet if the file has more than one.
+fn with_position(preview: &Preview, at: RowPosition, mut fields: Value) -> Value {
+    if let Value::Object(object) = &mut fields {
+        object.insert("line".into(), json!(at.line));
+        if preview.layouts.len() > 1 {
+            let sheet = preview.layouts.get(at.table).map(|layout| &layout.sheet);
+            object.extend([("table".into(), json!(at.table)), ("sheet".into(), json!(sheet))]);
+        }
     }
-    value
-}
-
-fn set(value: &mut Value, key: &str, content: Value) {
-    if let Value::Object(object) = value {
-        object.insert(key.to_owned(), content);
-    }
+    fields
 }
 
 fn overlap(roll: &Roll, finding: &Finding) -> Option<Value> {

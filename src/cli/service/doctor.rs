@@ -47,10 +47,11 @@ fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, S
 
     // Check the webhook settings first, so that their error messages stay the same as in earlier
     // releases.
-    let sender = (options::sms(matches)
-        .check(&keys, options::public_url(matches))
-        .map_err(|fault| fault.to_string()))
-    .and_then(|_| sms::build_sender(matches, &keys, lang).map_err(|CommandError(message)| message));
+    let sender = SmsSender::open(&options::sms(matches), &keys, options::public_url(matches))
+        .map_err(|fault| fault.to_string())
+        .and_then(|_| {
+            sms::build_sender(matches, &keys, lang).map_err(|CommandError(message)| message)
+        });
     Ok(LoadedSecrets { keys, is_test, vault, sender })
 }
 
@@ -144,7 +145,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
                 is_test: *is_test,
                 vault,
                 sms: sender.as_ref().map_err(String::clone),
-                has_real_names: check_identity(options::identity_url(matches), keys)
+                has_real_names: check_identity(options::non_empty(matches, "identity-url"), keys)
                     .map_err(|fault| fault.to_string()),
             },
         ),

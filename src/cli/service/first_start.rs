@@ -55,7 +55,8 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
 
     if !secrets.exists() {
         check_outside_backups(folder, matches, lang)?;
-        secrets::write_private(&secrets, &secrets::generate(false, lang)?).map_err(write_error)?;
+        secrets::write_private(&secrets, secrets::generate(false, lang)?.as_bytes())
+            .map_err(write_error)?;
         // Sync the folder first, so that a power cut cannot leave a database without its secrets.
         sync_folder(folder).map_err(write_error)?;
         serve::tell_operator(&describe_new_secrets(&secrets, lang), matches);
@@ -65,7 +66,7 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
     options::read_secrets(matches, lang)?;
 
     // SQLite keeps the file's permissions, and its journal gets them too.
-    secrets::write_private(&database, "").map_err(write_error)?;
+    secrets::write_private(&database, std::io::empty()).map_err(write_error)?;
     let heading = lang.pick("已新建数据库：", "Created a new database: ");
     serve::tell_operator(&format!("{heading}{}", shown(&database)), matches);
 

@@ -185,13 +185,19 @@ pub(super) fn backup_dir_arg(lang: Language) -> Arg {
 
 /// The backup folder, if one is configured.
 pub(super) fn backup_folder(matches: &ArgMatches) -> Option<BackupFolder> {
-    matches.get_one::<String>("backup-dir").filter(|path| !path.is_empty()).map(BackupFolder::new)
+    non_empty(matches, "backup-dir").map(BackupFolder::new)
 }
 
 /// The file with extra certificate authorities for checking the HTTPS certificate, if one is
 /// configured.
 pub(super) fn https_ca_file(matches: &ArgMatches) -> Option<PathBuf> {
-    matches.get_one::<String>("https-ca-file").filter(|path| !path.is_empty()).map(PathBuf::from)
+    non_empty(matches, "https-ca-file").map(PathBuf::from)
+}
+
+/// An option's value. An empty one counts as unset, because unused environment variables are often
+/// set to an empty string.
+pub(super) fn non_empty<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m str> {
+    optional_text(matches, name).filter(|text| !text.is_empty())
 }
 
 /// The database URL.
@@ -258,17 +264,12 @@ fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> CommandErro
     CommandError::at(&database, advice)
 }
 
-/// Reads the holiday file, if one is configured. An empty value counts as unset, because unused
-/// environment variables are often set to an empty string.
+/// Reads the holiday file, if one is configured.
 pub(super) fn read_holidays(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<Option<HolidayTable>, CommandError> {
-    let Some(path) =
-        matches.get_one::<String>("holidays").filter(|path| !path.is_empty()).map(Path::new)
-    else {
-        return Ok(None);
-    };
+    let Some(path) = non_empty(matches, "holidays").map(Path::new) else { return Ok(None) };
 
     let bytes = files::as_utf8(files::read(path, lang)?);
     HolidayTable::parse(&bytes).map(Some).map_err(|fault| {
@@ -362,7 +363,7 @@ pub(super) fn settings(
             Time::Machine
         },
         sms: sms(matches),
-        identity_url: identity_url(matches).map(str::to_owned),
+        identity_url: non_empty(matches, "identity-url").map(str::to_owned),
         holidays: read_holidays(matches, lang)?,
         proxies: matches.get_one::<u8>("proxies").copied().unwrap_or(0),
         rates: Rates {
@@ -419,7 +420,7 @@ pub(super) fn open_service(
 
 /// The SMS gateway's URL and the sender's signature.
 pub(super) fn sms(matches: &ArgMatches) -> Sms {
-    let text = |name| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
+    let text = |name| non_empty(matches, name).map(str::to_owned);
     Sms { url: text("sms-url"), signature: text("sms-signature").unwrap_or_default() }
 }
 
@@ -437,11 +438,6 @@ pub(super) fn site(matches: &ArgMatches) -> Site {
         icp: text("icp"),
         police_number: text("police-number"),
     }
-}
-
-/// The URL of the real-name verification service. An empty value counts as unset.
-pub(super) fn identity_url(matches: &ArgMatches) -> Option<&str> {
-    optional_text(matches, "identity-url").filter(|text| !text.is_empty())
 }
 
 /// The public URL of the service.
@@ -498,20 +494,14 @@ pub(super) fn connect_with_link(
     lang: Language,
 ) -> Result<(Connection, Link), CommandError> {
     check_sqlite_url(database(matches), true, lang)?;
-    open_connection(matches, lang)
-}
-
-fn open_connection(
-    matches: &ArgMatches,
-    lang: Language,
-) -> Result<(Connection, Link), CommandError> {
     Connection::open_with_timeout(database(matches), None).explain(lang)
 }
 
 /// Runs `yepiao migrate`.
 pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     check_sqlite_url(database(matches), false, lang)?;
-    let (mut connection, _) = open_connection(matches, lang)?;
+    let (mut connection, _) =
+        Connection::open_with_timeout(database(matches), None).explain(lang)?;
     let applied_migrations = store::migrate(&mut connection).explain(lang)?;
 
     let text = if applied_migrations.is_empty() {

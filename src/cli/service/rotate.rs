@@ -182,11 +182,9 @@ fn delete_backups(paths: &[PathBuf], lang: Language) -> Result<String, CommandEr
     Ok(report)
 }
 
-/// The number of backups to keep. An empty value counts as unset, because unused environment
-/// variables are often set to an empty string.
+/// The number of backups to keep.
 fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, CommandError> {
-    let Some(text) = matches.get_one::<String>("backup-keep").filter(|text| !text.is_empty())
-    else {
+    let Some(text) = options::non_empty(matches, "backup-keep") else {
         return Ok(DEFAULT_KEEP_COUNT);
     };
     text.parse().ok().filter(|keep| *keep > 0).ok_or_else(|| {

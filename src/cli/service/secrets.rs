@@ -1,6 +1,6 @@
 //! `yepiao secrets`: generates the keys that the service needs.
 
-use std::io::{self, Write as _};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use yepiao_platform::files::persist_new;
@@ -32,9 +32,9 @@ pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String
 
 /// Writes a new file that only its owner can read. It appears complete or not at all, and never
 /// replaces another file.
-pub(super) fn write_private(path: &Path, text: &str) -> io::Result<()> {
+pub(super) fn write_private(path: &Path, mut content: impl Read) -> io::Result<()> {
     let mut file = private::temp_file_in(folder_of(path))?;
-    file.write_all(text.as_bytes())?;
+    io::copy(&mut content, file.as_file_mut())?;
     file.as_file().sync_all()?;
 
     persist_new(file, path)
@@ -43,7 +43,7 @@ pub(super) fn write_private(path: &Path, text: &str) -> io::Result<()> {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
     let text = generate(matches.get_flag("test"), lang)?;
-    write_private(&path, &text).map_err(|error| cannot_write(&path, &error, lang))?;
+    write_private(&path, text.as_bytes()).map_err(|error| cannot_write(&path, &error, lang))?;
     print(&format!("{}\n", shown(&path)), lang)?;
     Ok(Exit::Good)
 }

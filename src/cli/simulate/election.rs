@@ -17,6 +17,7 @@ use yepiao_crypto::seed::Seed;
 use yepiao_election::archive::Timestamp;
 use yepiao_election::ballot::check::check;
 use yepiao_election::ballot::make::{Sealer, Selection};
+use yepiao_election::language::Language;
 use yepiao_election::pair::{Pair, PairFiles};
 use yepiao_election::parameters::Question;
 use yepiao_election::rules::RuleSet;
@@ -25,9 +26,9 @@ use yepiao_election::{json, record};
 use super::Plan;
 use super::community::{self, NAME};
 use super::error::SimulationError;
-use super::progress::Progress;
 use super::schedule::{VoteEvent, acts, on_paper};
 use super::source::{Source, below};
+use crate::cli::status_line::StatusLine;
 
 /// The number of ballots encrypted in one parallel batch.
 const CHUNK: usize = 256;
@@ -53,8 +54,10 @@ pub(super) fn hold(
     seed: [u8; 32],
     close: Timestamp,
     outputs: Outputs<'_>,
-    mut progress: Progress,
+    lang: Language,
 ) -> Result<Outcome, SimulationError> {
+    let mut status = StatusLine::new();
+    status.show(lang.pick("正在准备名册和钥匙…", "preparing the roll and keys…"));
     let source = Source(seed);
     let poll = Poll::prepare(plan, &source, close)?;
     let mut log = Log::open(&poll, &source)?;
@@ -71,10 +74,13 @@ pub(super) fn hold(
         &files,
     )?;
 
+    let show_progress = |percent| {
+        status.show(&format!("{}{percent}%", lang.pick("正在投票：", "voting: ")));
+    };
     let plaintext_totals =
-        vote(plan, &source, &poll, &mut log, &mut pair, outputs.cast, &mut progress)?;
+        vote(plan, &source, &poll, &mut log, &mut pair, outputs.cast, show_progress)?;
 
-    progress.show_counting();
+    status.show(lang.pick("正在计票…", "counting…"));
     let sheet = after::sheet(plan, &source, &poll)?;
     let count = Count::state(&poll, sheet, &mut log, plan.trustee_list.is_none())?;
     let decrypted = match plan.trustee_list {
@@ -112,7 +118,7 @@ fn vote<W: std::io::Write>(
     log: &mut Log,
     pair: &mut Pair<W>,
     cast: &mut File,
-    progress: &mut Progress,
+    mut show_progress: impl FnMut(usize),
 ) -> Result<Outcome, SimulationError> {
     let questions = &poll.election.parameters().questions;
     let sealer = Sealer::new(&poll.election);
@@ -123,7 +129,8 @@ fn vote<W: std::io::Write>(
     let acts = acts(plan);
     let count = acts.len();
     for (index, acts) in acts.chunks(CHUNK).enumerate() {
-        progress.show_voting(index.saturating_mul(CHUNK), count);
+        let done = index.saturating_mul(CHUNK);
+        show_progress(done.saturating_mul(100).checked_div(count).unwrap_or(100));
         let make = |act: &VoteEvent| -> Result<_, SimulationError> {
             let VoteEvent::Cast { voter, time, .. } = *act else { return Ok(None) };
             let who = poll.voter(voter)?;
@@ -138,7 +145,7 @@ fn vote<W: std::io::Write>(
         let made = acts.par_iter().map(make).collect::<Result<Vec<_>, SimulationError>>()?;
 
         for (at, (act, made)) in acts.iter().zip(made).enumerate() {
-            let number = index.saturating_mul(CHUNK).saturating_add(at);
+            let number = done.saturating_add(at);
             log.act(poll, act, number, count, made.as_ref().map(|(bytes, ..)| bytes.as_slice()))?;
             let (VoteEvent::Cast { voter, counts, .. }, Some((bytes, checked, selections))) =
                 (act, made)

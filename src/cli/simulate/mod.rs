@@ -11,7 +11,6 @@ mod community;
 mod election;
 mod error;
 pub(super) mod paper;
-mod progress;
 mod schedule;
 mod source;
 mod trustees;
@@ -21,7 +20,6 @@ use std::path::{Path, PathBuf};
 use chacha20::ChaCha20Rng;
 use clap::{ArgMatches, Command, value_parser};
 use election::{Outputs, check_record_size, hold};
-use progress::Progress;
 use rand_core::{Rng as _, SeedableRng as _};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::archive::Timestamp;
@@ -238,7 +236,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         cast: &mut cast,
         record: record.file(),
     };
-    let outcome = hold(&plan, seed, time, outputs, Progress::start(lang)).map_err(failed)?;
+    let outcome = hold(&plan, seed, time, outputs, lang).map_err(failed)?;
 
     let json = serde_json::json!({ "people": outcome.people, "area": outcome.area });
     std::io::Write::write_all(expected.file(), format!("{json}\n").as_bytes())

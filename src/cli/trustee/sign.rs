@@ -10,7 +10,7 @@ use super::key::Key;
 use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument};
 use crate::cli::args::{flag, option, optional_text, path_option, required_path};
-use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
+use crate::cli::confirm::{confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
@@ -49,8 +49,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
     let Some(request) = &check_record(matches, lang)? else { return Ok(Exit::Invalid) };
-    if let Some(exit) = compare_digits(request, matches, lang)? {
-        return Ok(exit);
+    if !compare_digits(request, matches, lang)? {
+        return Ok(Exit::Invalid);
     }
 
     let key = Key::open(key_path, matches, lang)?;
@@ -70,16 +70,16 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     Ok(Exit::Good)
 }
 
-/// Compares the digits with those that another trustee read out. Returns `None` to allow signing if
+/// Compares the digits with those that another trustee read out. Returns true to allow signing if
 /// they match, there is no other trustee, or `--not-compared` was passed.
 fn compare_digits(
     request: &ToDecrypt,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Option<Exit>, CommandError> {
+) -> Result<bool, CommandError> {
     // A single trustee has nobody to compare with.
     if request.trustees.owners().len() <= 1 {
-        return Ok(None);
+        return Ok(true);
     }
     if matches.get_flag("not-compared") {
         print_error(lang.pick(
@@ -88,7 +88,7 @@ fn compare_digits(
              different record from theirs, your signature could help someone decrypt individual \
              ballots.",
         ));
-        return Ok(None);
+        return Ok(true);
     }
 
     let describe_mismatch = |heard: &str| {
@@ -116,13 +116,10 @@ fn compare_digits(
         "请输入另一位保管人在电话里念的数字: ",
         "Enter the digits that another trustee reads out: ",
     );
-    match confirm_value(optional_text(matches, "heard"), prompt, describe_mismatch, lang)? {
-        Confirmation::Right => Ok(None),
-        Confirmation::Wrong => Ok(Some(Exit::Invalid)),
-        Confirmation::Nothing => Err(CommandError::new(lang.pick(
-            "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
-            "nothing is signed yet: ask another trustee to read out the digits over the \
+    let missing = lang.pick(
+        "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
+        "nothing is signed yet: ask another trustee to read out the digits over the \
              phone, and run this again with --heard \"DIGITS\"",
-        ))),
-    }
+    );
+    confirm_value(optional_text(matches, "heard"), prompt, missing, describe_mismatch, lang)
 }

@@ -109,7 +109,8 @@ impl Home {
 
     pub(super) fn save_instance(&self, instance: &Instance) -> Result<(), CommandError> {
         self.forget_instance();
-        self.check(secrets::write_private(&self.path.join(INSTANCE_FILE), &json_line(instance)))
+        let path = self.path.join(INSTANCE_FILE);
+        self.check(secrets::write_private(&path, json_line(instance).as_bytes()))
     }
 
     pub(super) fn read_instance(&self) -> Option<Instance> {
@@ -132,7 +133,7 @@ impl Home {
         }
 
         let draft = self.create_draft(&secrets::generate(false, self.lang)?)?;
-        self.check(secrets::write_private(&draft.data.database(), ""))?;
+        self.check(secrets::write_private(&draft.data.database(), io::empty()))?;
 
         let mut connection = Connection::open(&draft.data.database_url()).explain(self.lang)?;
         store::migrate(&mut connection).explain(self.lang)?;
@@ -148,7 +149,7 @@ impl Home {
         let folder = self.check(private::temp_folder_in(&drafts, "data"))?;
         let data = DataFolder(folder.path().to_owned());
         self.check(private::create_folder(data.backups().path()))?;
-        self.check(secrets::write_private(&data.secrets(), secrets_text))?;
+        self.check(secrets::write_private(&data.secrets(), secrets_text.as_bytes()))?;
 
         Ok(Draft { data, _cleanup: folder })
     }

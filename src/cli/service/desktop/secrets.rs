@@ -220,6 +220,6 @@ fn replace(path: &Path, text: &str) -> io::Result<bool> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => {}
         Err(error) => return Err(error),
     }
-    write_private(path, text)?;
+    write_private(path, text.as_bytes())?;
     Ok(true)
 }

@@ -12,13 +12,14 @@ use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::upkeep::dump::Dump;
 
-use super::sqlite::{copy_journals, write_private};
+use super::sqlite::copy_journals;
 use super::words;
 use crate::cli::files::{cannot_read, cannot_write};
 use crate::cli::prelude::*;
 use crate::cli::service::backup::{
     UNFINISHED_PREFIX, hash_file, read_clock, remove_abandoned_files,
 };
+use crate::cli::service::secrets::write_private;
 
 /// The first bytes of a file that `pg_dump --format=custom` has written.
 const DUMP_SIGNATURE: &[u8] = b"PGDMP";
@@ -66,7 +67,7 @@ impl Source {
             let scratch =
                 private::temp_folder_in(work_folder, UNFINISHED_PREFIX).map_err(write_error)?;
             let path = scratch.path().join("backup");
-            write_private(&mut input, &path).map_err(write_error)?;
+            write_private(&path, input).map_err(write_error)?;
             copy_journals(name, &path).map_err(write_error)?;
             (path, Some(scratch))
         };

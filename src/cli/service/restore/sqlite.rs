@@ -1,11 +1,11 @@
 //! Restores a SQLite database by renaming a finished copy of the backup over it.
 
 use std::fs::{self, File};
-use std::io::{self, Read};
+use std::io::{self};
 use std::path::{Path, PathBuf};
 
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
-use yepiao_platform::{files, private};
+use yepiao_platform::files;
 use yepiao_store::upkeep::transfer;
 use yepiao_store::{self as store, Connection, StoreError, Timestamp};
 
@@ -13,6 +13,7 @@ use super::source::Source;
 use super::{Engine, words};
 use crate::cli::files::{cannot_write, folder_of};
 use crate::cli::prelude::*;
+use crate::cli::service::secrets::write_private;
 
 /// These files hold the newest changes of a database that was not closed cleanly.
 const JOURNAL_SUFFIXES: [&str; 2] = ["-wal", "-journal"];
@@ -138,17 +139,8 @@ fn has_data(path: &Path) -> bool {
     }
 }
 
-/// Writes a new file that only the current user can read.
-pub(super) fn write_private(input: &mut dyn Read, path: &Path) -> io::Result<()> {
-    let mut file = private::temp_file_in(folder_of(path))?;
-    io::copy(input, file.as_file_mut())?;
-    file.as_file().sync_all()?;
-
-    files::persist_new(file, path)
-}
-
 fn copy_if_present(from: &Path, to: &Path) -> io::Result<()> {
-    if from.try_exists()? { write_private(&mut File::open(from)?, to) } else { Ok(()) }
+    if from.try_exists()? { write_private(to, File::open(from)?) } else { Ok(()) }
 }
 
 pub(super) fn copy_journals(from: &Path, to: &Path) -> io::Result<()> {

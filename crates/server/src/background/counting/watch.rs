@@ -8,6 +8,7 @@ use yepiao_flows::base::clock;
 use yepiao_flows::upkeep::failed_jobs::Job;
 use yepiao_flows::voting::results::counting::{self, DueStep, RecordStage, Step};
 use yepiao_flows::{Context, Error, InternalError, Refusal, Result, write_error};
+use yepiao_store::StoreError;
 use yepiao_store::ids::PollId;
 
 use crate::background::counting::records::{RecordFiles, create_temp_files, rewrite_record};
@@ -107,16 +108,12 @@ fn list_due(ctx: &mut Context<'_>, backlog: &Backlog) -> Result<Vec<DueStep>> {
 fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
     let poll = &due.poll;
     match due.step {
-        Step::Begin => {
-            ignore_duplicate_step(transaction::write(service, |ctx| counting::begin(ctx, poll)))
-        }
+        Step::Begin => write_step(service, |ctx| counting::begin(ctx, poll)),
         Step::Tally => {
             let Some(tally) = transaction::read(service, |ctx| counting::tally(ctx, poll))? else {
                 return Ok(false);
             };
-            ignore_duplicate_step(transaction::write(service, |ctx| {
-                counting::save_tally(ctx, poll, &tally)
-            }))
+            write_step(service, |ctx| counting::save_tally(ctx, poll, &tally))
         }
         Step::Decrypt => {
             let decrypted = transaction::read(service, |ctx| {
@@ -124,9 +121,7 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
             })?;
             let Some(opened) = decrypted else { return Ok(false) };
 
-            let is_saved = ignore_duplicate_step(transaction::write(service, |ctx| {
-                counting::save_result(ctx, poll, &opened)
-            }))?;
+            let is_saved = write_step(service, |ctx| counting::save_result(ctx, poll, &opened))?;
             if is_saved {
                 service.caches().files.insert(
                     poll,
@@ -144,14 +139,9 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
 }
 
 /// Returns `Ok(false)` if another instance ran the same step at the same time.
-fn ignore_duplicate_step(result: Result<bool, Error>) -> Result<bool> {
-    match result {
-        Err(error) if is_duplicate_error(&error) => Ok(false),
+fn write_step(service: &Service, step: impl Fn(&mut Context<'_>) -> Result<bool>) -> Result<bool> {
+    match transaction::write(service, step) {
+        Err(Error::Internal(InternalError::Store(StoreError::Duplicate))) => Ok(false),
         result => result,
     }
-}
-
-const fn is_duplicate_error(error: &Error) -> bool {
-    use yepiao_store::StoreError;
-    matches!(error, Error::Internal(InternalError::Store(StoreError::Duplicate)))
 }

@@ -87,11 +87,6 @@ impl Sms {
     pub fn registrations(&self, set: TemplateSet, public_url: &str) -> Vec<Registration> {
         set.registrations(&self.signature, host(public_url))
     }
-
-    /// Checks these settings with the given keys. Returns how messages would be sent.
-    pub fn check(&self, keys: &Keys, public_url: &str) -> Result<Way, StartFault> {
-        Ok(SmsSender::open(self, keys, public_url)?.mode)
-    }
 }
 
 /// How messages are sent.
