@@ -3,9 +3,10 @@
 use std::io::{self, Read, Write as _};
 use std::path::Path;
 
+use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
 use yepiao_assembly::encoding;
-use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_crypto::hash::Digest;
 pub(super) use yepiao_platform::files::folder_of;
 use yepiao_platform::files::{persist_new, shared_temp_file_in};
 use yepiao_platform::{private, shell};
@@ -47,13 +48,13 @@ pub(super) fn read_text(
 
 /// Hashes a stream in pieces, because it can be larger than the memory of a small server.
 pub(super) fn digest(mut input: impl Read) -> io::Result<Digest> {
-    let mut hasher = Hasher::default();
+    let mut hasher = Context::new(&SHA256);
     let mut piece = Vec::new();
     while (&mut input).take(1 << 20).read_to_end(&mut piece)? > 0 {
         hasher.update(&piece);
         piece.clear();
     }
-    Ok(hasher.finish())
+    hasher.finish().as_ref().try_into().map(Digest).map_err(io::Error::other)
 }
 
 /// Fails with advice if other users of the machine can read or change a file.

@@ -125,7 +125,7 @@ pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<F
 /// Checks that there is space for the next backup. The age check would take two days to detect this
 /// problem.
 pub(super) fn check_free_space(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
-    let [zh, en] =
+    let words =
         room::describe_space_shortage(conn, setup.database_url, setup.backup_folder?.path())?;
-    Some(Subject(Topic::Backup, ["下一份备份", "next backup"]).explained(Level::Bad, [&zh, &en]))
+    Some(Subject(Topic::Backup, ["下一份备份", "next backup"]).explained(Level::Bad, words))
 }

@@ -75,7 +75,7 @@ impl Subject<'_> {
 
     /// Builds a finding by splitting a text into the state (its first sentence) and the advice (the
     /// rest).
-    pub(super) fn explained(self, level: Level, [zh, en]: Text<&str>) -> Finding {
+    pub(super) fn explained(self, level: Level, [zh, en]: Text<impl AsRef<str>>) -> Finding {
         let split = |text: &str, full_stop: &str| match text
             .split_once(full_stop)
             .filter(|_| level != Level::Good)
@@ -84,8 +84,8 @@ impl Subject<'_> {
             None => (text.to_owned(), String::new()),
         };
 
-        let (zh_state, zh_advice) = split(zh, "。");
-        let (en_state, en_advice) = split(en, ". ");
+        let (zh_state, zh_advice) = split(zh.as_ref(), "。");
+        let (en_state, en_advice) = split(en.as_ref(), ". ");
         self.finding(level, [zh_state, en_state], [zh_advice, en_advice])
     }
 

@@ -113,8 +113,8 @@ fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
     findings
 }
 
-fn describe(subject: Subject<'_>, SmsFinding { level, words: [zh, en] }: SmsFinding) -> Finding {
-    subject.explained(level, [&zh, &en])
+fn describe(subject: Subject<'_>, SmsFinding { level, words }: SmsFinding) -> Finding {
+    subject.explained(level, words)
 }
 
 /// Checks the stored results of recent messages, without using the network.

@@ -157,7 +157,6 @@ trait Gateway: Send + Sync {
 
 /// Sends SMS as configured.
 pub struct SmsSender {
-    mode: Way,
     gateway: Option<Arc<dyn Gateway>>,
     /// The same gateway, if it is a built-in provider.
     provider_gateway: Option<Arc<ProviderGateway>>,
@@ -190,26 +189,20 @@ impl SmsSender {
         }
 
         let signature_keys = secrets.gateway.as_ref().map(SignatureKeys::new);
-        let (mode, gateway, outbox): (_, Option<Arc<dyn Gateway>>, _) = match &settings.url {
-            Some(url) => {
+        let outbox = (settings.url.is_none() && secrets.is_test).then(Outbox::default);
+        let gateway: Option<Arc<dyn Gateway>> = match (&settings.url, &outbox) {
+            (Some(url), _) => {
                 let keys = signature_keys
                     .clone()
                     .ok_or_else(|| StartFault::Secrets("gateway: there are no keys".into()))?;
-                let webhook =
-                    Webhook::new(url, secrets.is_test, keys, http::build_agent(RootCerts::WebPki))?;
-                (Way::Webhook, Some(Arc::new(webhook)), None)
+                let agent = http::build_agent(RootCerts::WebPki);
+                Some(Arc::new(Webhook::new(url, secrets.is_test, keys, agent)?))
             }
-            None if secrets.is_test => {
-                let outbox = Outbox::default();
-                (Way::Outbox, Some(Arc::new(outbox.clone())), Some(outbox))
-            }
-            None => (Way::Nowhere, None, None),
+            (None, Some(outbox)) => Some(Arc::new(outbox.clone())),
+            (None, None) => None,
         };
 
-        let signature = settings.signature.clone();
-        let host = host(public_url).to_owned();
         Ok(Self {
-            mode,
             gateway,
             provider_gateway: None,
             provider_keys: secrets.sms.clone(),
@@ -217,8 +210,8 @@ impl SmsSender {
             is_test: secrets.is_test,
             outbox,
             signature_keys,
-            signature,
-            host,
+            signature: settings.signature.clone(),
+            host: host(public_url).to_owned(),
             templates: TemplateSet::WithLink,
             names_retired_set: false,
             calls: DEFAULT_CALLS,
@@ -231,15 +224,17 @@ impl SmsSender {
     }
 
     pub const fn way(&self) -> Way {
-        self.mode
+        match (&self.outbox, &self.gateway) {
+            (Some(_), _) => Way::Outbox,
+            (None, Some(_)) => Way::Webhook,
+            (None, None) => Way::Nowhere,
+        }
     }
 
     /// Stops the test outbox from standing in for a provider.
     pub(crate) fn remove_outbox(&mut self) {
-        if self.mode == Way::Outbox {
-            self.mode = Way::Nowhere;
+        if self.outbox.take().is_some() {
             self.gateway = None;
-            self.outbox = None;
         }
     }
 
@@ -283,7 +278,7 @@ impl SmsSender {
             Provider::Aliyun | Provider::AliyunVerify => ["阿里云", "Alibaba Cloud"],
             Provider::Tencent => ["腾讯云", "Tencent Cloud"],
         };
-        (self.mode == Way::Webhook).then_some(name)
+        (self.way() == Way::Webhook).then_some(name)
     }
 
     /// The in-memory outbox, which exists only in the demo and in tests.

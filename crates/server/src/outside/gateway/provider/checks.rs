@@ -185,7 +185,7 @@ impl SmsSender {
     /// Says which templates the operator has yet to register, without using the network.
     pub fn check_templates(&self) -> Vec<SmsFinding> {
         let mut findings = Vec::new();
-        if self.names_retired_set && self.mode == Way::Webhook && !self.is_codes_only() {
+        if self.names_retired_set && self.way() == Way::Webhook && !self.is_codes_only() {
             let set = self.templates.word();
             let words = [
                 format!(

@@ -13,7 +13,7 @@ use crate::outside::gateway::provider::{
     Endpoint, ProviderApi, ProviderGateway, RegisteredTemplate,
 };
 use crate::outside::gateway::webhook::Webhook;
-use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsError, SmsSender, Way, http};
+use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsError, SmsSender, http};
 use crate::state::urls;
 
 const DEFAULT_REGION: &str = "ap-guangzhou";
@@ -264,7 +264,6 @@ impl SmsSender {
 
         self.provider_gateway = Some(Arc::clone(&gateway));
         self.gateway = Some(gateway);
-        self.mode = Way::Webhook;
         self.outbox = None;
         Ok(())
     }
