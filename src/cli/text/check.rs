@@ -27,56 +27,48 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
 }
 
 /// Describes what the check guarantees if it passes.
-pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
-    match check {
-        Check::Bytes => {
-            lang.pick("文件完整，没有夹带别的东西", "complete, with nothing hidden in it")
-        }
-        Check::Digests => {
-            lang.pick("每份内容都与它的校验码相符", "every part matches its checksum")
-        }
+pub(crate) fn meaning(check: Check, lang: Language) -> &'static str {
+    lang.select(match check {
+        Check::Bytes => ["文件完整，没有夹带别的东西", "complete, with nothing hidden in it"],
+        Check::Digests => ["每份内容都与它的校验码相符", "every part matches its checksum"],
         Check::Chain => {
-            lang.pick("每条记录都接着前一条，没有抽掉或插入", "no event was removed or inserted")
+            ["每条记录都接着前一条，没有抽掉或插入", "no event was removed or inserted"]
         }
-        Check::Grammar => lang.pick(
-            "先设定，再投票、截止、相加、开票",
-            "setup, votes, close, sum, decryption, result",
-        ),
+        Check::Grammar => {
+            ["先设定，再投票、截止、相加、开票", "setup, votes, close, sum, decryption, result"]
+        }
         Check::Election => {
-            lang.pick("题目、选项和加密的钥匙都合规定", "the questions, answers and key are valid")
+            ["题目、选项和加密的钥匙都合规定", "the questions, answers and key are valid"]
         }
         Check::Trustees => {
-            lang.pick("每位保管人都证明了自己持有钥匙", "each trustee proved they hold their key")
+            ["每位保管人都证明了自己持有钥匙", "each trustee proved they hold their key"]
         }
         Check::ElectionKey => {
-            lang.pick("只由保管人的钥匙合成，别人打不开选票", "built only from the trustees' keys")
+            ["只由保管人的钥匙合成，别人打不开选票", "built only from the trustees' keys"]
         }
-        Check::Credentials => lang.pick(
+        Check::Credentials => [
             "没有重复的资格码，每票按多少计都写得明白",
             "no duplicates; every weight is a plain number",
-        ),
-        Check::Ballots => lang
-            .pick("每张都填得合规，并有投票资格码的签名", "every ballot is well formed and signed"),
+        ],
+        Check::Ballots => {
+            ["每张都填得合规，并有投票资格码的签名", "every ballot is well formed and signed"]
+        }
         Check::BallotCredentials => {
-            lang.pick("每张选票的资格码都在名单上", "every ballot's credential is on the list")
+            ["每张选票的资格码都在名单上", "every ballot's credential is on the list"]
         }
-        Check::BallotCopies => lang.pick("没有一张选票被原样放进两次", "no ballot appears twice"),
-        Check::EncryptedTally => lang.pick(
-            "重新加过，正是每人最后一张选票之和",
-            "matches the sum of each voter's last ballot",
-        ),
-        Check::TallySize => lang.pick(
-            "写明的人数和票数，与计入的选票相符",
-            "the voter count and total weight are correct",
-        ),
-        Check::Shares => {
-            lang.pick("开票的保管人用的都是自己的钥匙", "every trustee used the right key")
+        Check::BallotCopies => ["没有一张选票被原样放进两次", "no ballot appears twice"],
+        Check::EncryptedTally => {
+            ["重新加过，正是每人最后一张选票之和", "matches the sum of each voter's last ballot"]
         }
-        Check::Quorum => lang.pick("开票的保管人够数", "the required number of trustees took part"),
+        Check::TallySize => {
+            ["写明的人数和票数，与计入的选票相符", "the voter count and total weight are correct"]
+        }
+        Check::Shares => ["开票的保管人用的都是自己的钥匙", "every trustee used the right key"],
+        Check::Quorum => ["开票的保管人够数", "the required number of trustees took part"],
         Check::Result => {
-            lang.pick("重新核过，正是保管人开出的数字", "matches the totals the trustees decrypted")
+            ["重新核过，正是保管人开出的数字", "matches the totals the trustees decrypted"]
         }
-    }
+    })
 }
 
 #[cfg(test)]

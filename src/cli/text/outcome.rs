@@ -40,24 +40,20 @@ pub(crate) const fn word(status: Status, lang: Language) -> &'static str {
 }
 
 /// Describes the stage that the election had reached.
-pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
-    match stage {
-        Stage::Nothing => {
-            lang.pick("读不出这是哪一次选举", "the file contains no readable election")
-        }
-        Stage::Open => lang.pick("投票中，还没有截止", "voting is open"),
-        Stage::Closed => {
-            lang.pick("投票已截止，还没有计票", "voting has ended; counting has not started")
-        }
+pub(crate) fn stage(stage: Stage, lang: Language) -> &'static str {
+    lang.select(match stage {
+        Stage::Nothing => ["读不出这是哪一次选举", "the file contains no readable election"],
+        Stage::Open => ["投票中，还没有截止", "voting is open"],
+        Stage::Closed => ["投票已截止，还没有计票", "voting has ended; counting has not started"],
         Stage::Tallied => {
-            lang.pick("选票已加在一起，还没有开票", "the ballots are tallied but not yet decrypted")
+            ["选票已加在一起，还没有开票", "the ballots are tallied but not yet decrypted"]
         }
-        Stage::Decrypting => lang.pick(
+        Stage::Decrypting => [
             "保管人正在开票，还没有公布结果",
             "the trustees are decrypting; no result is published yet",
-        ),
-        Stage::Result => lang.pick("结果已公布", "the result is published"),
-    }
+        ],
+        Stage::Result => ["结果已公布", "the result is published"],
+    })
 }
 
 /// The conclusion, worded for a non-technical reader. The Chinese avoids 有效 ("valid"), which is the

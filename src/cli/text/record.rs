@@ -7,133 +7,110 @@ use yepiao_election::record::{Edition, RecordCheck, RecordReport, RecordStage};
 use super::outcome::{describe_failures, is_failure};
 
 /// A check's display name.
-pub(crate) const fn record_check(
-    check: RecordCheck,
-    edition: Edition,
-    lang: Language,
-) -> &'static str {
-    match check {
-        RecordCheck::Pair if matches!(edition, Edition::Public) => lang.pick("选票档案", "Archive"),
-        RecordCheck::Container => lang.pick("压缩包", "Zip"),
-        RecordCheck::Files => lang.pick("文件齐全", "Files"),
-        RecordCheck::Manifest => lang.pick("文件清单", "Manifest"),
-        RecordCheck::Rules => lang.pick("规则", "Rules"),
-        RecordCheck::Roll => lang.pick("业主名册", "Owners' roll"),
-        RecordCheck::Package => lang.pick("公告内容", "Announcement"),
-        RecordCheck::Opening => lang.pick("投票前约定", "Setup"),
-        RecordCheck::Threshold => lang.pick("保管人门限", "Threshold"),
-        RecordCheck::Log => lang.pick("公开记录", "Log"),
-        RecordCheck::Checkpoint => lang.pick("防改码", "Checkpoint"),
-        RecordCheck::Cast => lang.pick("收到的选票", "Ballots cast"),
-        RecordCheck::Pair => lang.pick("两份档案", "Both archives"),
-        RecordCheck::Rebuilt => lang.pick("重新生成", "Rebuilt"),
-        RecordCheck::Annex => lang.pick("投票渠道", "Channels"),
-        RecordCheck::Paper => lang.pick("纸质选票", "Paper"),
-        RecordCheck::Turnout => lang.pick("参加情况", "Turnout"),
-        RecordCheck::Closing => lang.pick("保管人签字", "Signatures"),
-        RecordCheck::Strong => lang.pick("解密证明", "Decryption"),
-        RecordCheck::Outcome => lang.pick("表决结果", "Outcome"),
-        RecordCheck::Certificate => lang.pick("结果证书", "Certificate"),
-    }
+pub(crate) fn record_check(check: RecordCheck, edition: Edition, lang: Language) -> &'static str {
+    lang.select(match check {
+        RecordCheck::Pair if matches!(edition, Edition::Public) => ["选票档案", "Archive"],
+        RecordCheck::Container => ["压缩包", "Zip"],
+        RecordCheck::Files => ["文件齐全", "Files"],
+        RecordCheck::Manifest => ["文件清单", "Manifest"],
+        RecordCheck::Rules => ["规则", "Rules"],
+        RecordCheck::Roll => ["业主名册", "Owners' roll"],
+        RecordCheck::Package => ["公告内容", "Announcement"],
+        RecordCheck::Opening => ["投票前约定", "Setup"],
+        RecordCheck::Threshold => ["保管人门限", "Threshold"],
+        RecordCheck::Log => ["公开记录", "Log"],
+        RecordCheck::Checkpoint => ["防改码", "Checkpoint"],
+        RecordCheck::Cast => ["收到的选票", "Ballots cast"],
+        RecordCheck::Pair => ["两份档案", "Both archives"],
+        RecordCheck::Rebuilt => ["重新生成", "Rebuilt"],
+        RecordCheck::Annex => ["投票渠道", "Channels"],
+        RecordCheck::Paper => ["纸质选票", "Paper"],
+        RecordCheck::Turnout => ["参加情况", "Turnout"],
+        RecordCheck::Closing => ["保管人签字", "Signatures"],
+        RecordCheck::Strong => ["解密证明", "Decryption"],
+        RecordCheck::Outcome => ["表决结果", "Outcome"],
+        RecordCheck::Certificate => ["结果证书", "Certificate"],
+    })
 }
 
 /// Describes what the check guarantees if it passes.
-pub(crate) const fn record_meaning(
-    check: RecordCheck,
-    edition: Edition,
-    lang: Language,
-) -> &'static str {
+pub(crate) fn record_meaning(check: RecordCheck, edition: Edition, lang: Language) -> &'static str {
     let is_public = matches!(edition, Edition::Public);
-    match check {
+    lang.select(match check {
         RecordCheck::Pair if is_public => {
-            lang.pick("公开档案只有人数这一份", "a public record has only the one by people")
+            ["公开档案只有人数这一份", "a public record has only the one by people"]
         }
         RecordCheck::Turnout if is_public => {
-            lang.pick("人数算得对，面积都在名册上", "people are correct; areas are on the roll")
+            ["人数算得对，面积都在名册上", "people are correct; areas are on the roll"]
         }
-        RecordCheck::Closing if is_public => lang
-            .pick("保管人签字解密的正是这个人数合计", "the trustees signed this total by people"),
+        RecordCheck::Closing if is_public => {
+            ["保管人签字解密的正是这个人数合计", "the trustees signed this total by people"]
+        }
         RecordCheck::Outcome if is_public => {
-            lang.pick("人数重新算过，与面积的结论不矛盾", "people recounted; they fit the verdict")
+            ["人数重新算过，与面积的结论不矛盾", "people recounted; they fit the verdict"]
         }
         RecordCheck::Container => {
-            lang.pick("只装着档案的文件，没有夹带", "contains only the record's files")
+            ["只装着档案的文件，没有夹带", "contains only the record's files"]
         }
-        RecordCheck::Files => {
-            lang.pick("该有的文件都在，没有多余的", "no file is missing or unexpected")
-        }
+        RecordCheck::Files => ["该有的文件都在，没有多余的", "no file is missing or unexpected"],
         RecordCheck::Manifest => {
-            lang.pick("每个文件都与清单上的文件校验码相符", "every file matches its checksum")
+            ["每个文件都与清单上的文件校验码相符", "every file matches its checksum"]
         }
-        RecordCheck::Rules => {
-            lang.pick("就是事先定下的那套规则", "match the rules locked before voting")
-        }
+        RecordCheck::Rules => ["就是事先定下的那套规则", "match the rules locked before voting"],
         RecordCheck::Roll => {
-            lang.pick("就是公示的名册，人数和面积都对得上", "as published; people and areas agree")
+            ["就是公示的名册，人数和面积都对得上", "as published; people and areas agree"]
         }
-        RecordCheck::Package => {
-            lang.pick("选票上问的就是公告的事项", "the ballot matches the announcement")
-        }
+        RecordCheck::Package => ["选票上问的就是公告的事项", "the ballot matches the announcement"],
         RecordCheck::Opening => {
-            lang.pick("名单、面积、钥匙都在投票前定死", "lists, areas and keys locked in advance")
+            ["名单、面积、钥匙都在投票前定死", "lists, areas and keys locked in advance"]
         }
         RecordCheck::Threshold => {
-            lang.pick("要过半数的保管人一起才能解密", "decryption needs a majority of trustees")
+            ["要过半数的保管人一起才能解密", "decryption needs a majority of trustees"]
         }
         RecordCheck::Log => {
-            lang.pick("每条都合规则，截止后没有再添选票", "valid entries; no ballots after closing")
+            ["每条都合规则，截止后没有再添选票", "valid entries; no ballots after closing"]
         }
         RecordCheck::Checkpoint => {
-            lang.pick("公布的防改码就是这份记录的", "the signed checkpoint matches the log")
+            ["公布的防改码就是这份记录的", "the signed checkpoint matches the log"]
         }
-        RecordCheck::Cast => lang.pick("记录里的每一张选票都在", "every logged ballot is present"),
-        RecordCheck::Pair => {
-            lang.pick("人数、面积两份里的选票完全相同", "both contain the same ballots")
-        }
+        RecordCheck::Cast => ["记录里的每一张选票都在", "every logged ballot is present"],
+        RecordCheck::Pair => ["人数、面积两份里的选票完全相同", "both contain the same ballots"],
         RecordCheck::Rebuilt => {
-            lang.pick("由公开记录重新生成，一字不差", "rebuilt from the log, byte for byte")
+            ["由公开记录重新生成，一字不差", "rebuilt from the log, byte for byte"]
         }
-        RecordCheck::Annex => {
-            lang.pick("每一票从哪个渠道来，都有据可查", "each vote's channel is recorded")
-        }
+        RecordCheck::Annex => ["每一票从哪个渠道来，都有据可查", "each vote's channel is recorded"],
         RecordCheck::Paper => {
-            lang.pick("票数平衡，没有人投了两次", "totals add up; nobody is counted twice")
+            ["票数平衡，没有人投了两次", "totals add up; nobody is counted twice"]
         }
-        RecordCheck::Turnout => {
-            lang.pick("参加的人数和面积算得对", "correct by both people and area")
-        }
+        RecordCheck::Turnout => ["参加的人数和面积算得对", "correct by both people and area"],
         RecordCheck::Closing => {
-            lang.pick("保管人签字解密的正是这两个合计", "the trustees signed these exact totals")
+            ["保管人签字解密的正是这两个合计", "the trustees signed these exact totals"]
         }
         RecordCheck::Strong => {
-            lang.pick("每位保管人都证明没有解密别的", "trustees decrypted the signed totals")
+            ["每位保管人都证明没有解密别的", "trustees decrypted the signed totals"]
         }
-        RecordCheck::Outcome => {
-            lang.pick("按法律和规则重新算过", "recomputed under the law and the rules")
+        RecordCheck::Outcome => ["按法律和规则重新算过", "recomputed under the law and the rules"],
+        RecordCheck::Certificate => {
+            ["由约定的钥匙签发，说的就是这份档案", "validly signed, and matches this record"]
         }
-        RecordCheck::Certificate => lang
-            .pick("由约定的钥匙签发，说的就是这份档案", "validly signed, and matches this record"),
-    }
+    })
 }
 
 /// Describes the stage that the poll had reached.
-pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static str {
-    match stage {
-        RecordStage::Closed => lang.pick(
-            "投票已截止，等钥匙保管人签字",
-            "voting has ended; the trustees have not signed yet",
-        ),
-        RecordStage::Cancelled => {
-            lang.pick("已取消，不会有结果", "cancelled: there will be no result")
+pub(crate) fn record_stage(stage: RecordStage, lang: Language) -> &'static str {
+    lang.select(match stage {
+        RecordStage::Closed => {
+            ["投票已截止，等钥匙保管人签字", "voting has ended; the trustees have not signed yet"]
         }
-        RecordStage::Signed => lang
-            .pick("保管人已签字，还没有解密", "the trustees have signed; nothing is decrypted yet"),
-        RecordStage::Decrypting => lang.pick(
-            "保管人正在解密，还没有结果",
-            "the trustees are decrypting; there is no result yet",
-        ),
-        RecordStage::Counted => lang.pick("已计票，有结果", "counted"),
-    }
+        RecordStage::Cancelled => ["已取消，不会有结果", "cancelled: there will be no result"],
+        RecordStage::Signed => {
+            ["保管人已签字，还没有解密", "the trustees have signed; nothing is decrypted yet"]
+        }
+        RecordStage::Decrypting => {
+            ["保管人正在解密，还没有结果", "the trustees are decrypting; there is no result yet"]
+        }
+        RecordStage::Counted => ["已计票，有结果", "counted"],
+    })
 }
 
 /// The stage's stable code for JSON output.

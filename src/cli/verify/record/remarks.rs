@@ -157,20 +157,19 @@ pub(super) fn levels(record: &AuditedRecord, lang: Language) -> Option<String> {
     Some(text)
 }
 
-pub(super) const fn level_name(level: Identification, lang: Language) -> &'static str {
-    match level {
-        Identification::Sms => lang.pick("短信验证码", "by SMS code"),
-        Identification::Witness => lang.pick("一位工作人员核对本人", "by one live ID check"),
-        Identification::Photo => lang.pick("核对证件照片", "by a photo of the ID"),
-        Identification::TwoWitnesses => lang.pick(
-            "两位工作人员核对本人（不用通知单）",
-            "by two live ID checks instead of the slip",
-        ),
-        Identification::Official => lang.pick("官方实名认证", "by an official real-name service"),
-        Identification::Digits => {
-            lang.pick("身份证号后四位", "by the last four digits of the ID number (weak)")
+pub(super) fn level_name(level: Identification, lang: Language) -> &'static str {
+    lang.select(match level {
+        Identification::Sms => ["短信验证码", "by SMS code"],
+        Identification::Witness => ["一位工作人员核对本人", "by one live ID check"],
+        Identification::Photo => ["核对证件照片", "by a photo of the ID"],
+        Identification::TwoWitnesses => {
+            ["两位工作人员核对本人（不用通知单）", "by two live ID checks instead of the slip"]
         }
-    }
+        Identification::Official => ["官方实名认证", "by an official real-name service"],
+        Identification::Digits => {
+            ["身份证号后四位", "by the last four digits of the ID number (weak)"]
+        }
+    })
 }
 
 /// The note on assumed rules, shortened for the printable report.
