@@ -32,6 +32,11 @@ pub(super) fn path_option(name: &'static str, value_name: &'static str) -> Arg {
     path_argument(name, value_name).long(name)
 }
 
+/// `--out FILE`, which is required.
+pub(super) fn output_option(help: &'static str) -> Arg {
+    path_option("out", "FILE").required(true).help(help)
+}
+
 /// A positional argument that names a file or a folder.
 pub(super) fn path_argument(name: &'static str, value_name: &'static str) -> Arg {
     Arg::new(name).value_name(value_name).value_parser(value_parser!(PathBuf))

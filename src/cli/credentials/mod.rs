@@ -12,7 +12,7 @@ use super::terminal::wrap_prose;
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{passphrase, random};
-use crate::cli::args::{group, option, optional_text, path_option, required_path};
+use crate::cli::args::{group, option, optional_text, output_option, path_option, required_path};
 use crate::cli::prelude::*;
 
 /// The size limit for `voters.json`, enough for 200,000 voters.
@@ -68,11 +68,7 @@ pub(super) fn command(lang: Language) -> Command {
                     "制作时留下的 credentials.age",
                     "the credentials.age file you generated",
                 )))
-                .arg(
-                    path_option("out", "FILE")
-                        .required(true)
-                        .help(lang.pick("表格写到此文件", "write the CSV file here")),
-                )
+                .arg(output_option(lang.pick("表格写到此文件", "write the CSV file here")))
                 .args(&notice_arguments)
                 .arg(passphrase::argument(lang)),
         )

@@ -18,7 +18,7 @@ use super::text::Chinese as _;
 use super::trustee::{record_argument, signatures};
 use super::verify::{audited, refuse_public_record};
 use super::{files, vault};
-use crate::cli::args::{group, list_paths, path_option, required_path};
+use crate::cli::args::{group, list_paths, output_option, path_option, required_path};
 use crate::cli::prelude::*;
 
 /// The size limit for a partial decryption.
@@ -39,11 +39,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "保管人的开票数据，可以写多次",
                 "a trustee's partial decryption (repeatable)",
             )))
-            .arg(
-                path_option("out", "FILE")
-                    .required(true)
-                    .help(lang.pick("新的档案写到此文件", "write the new record here")),
-            );
+            .arg(output_option(lang.pick("新的档案写到此文件", "write the new record here")));
 
     group("record")
         .about(lang.pick(

@@ -7,7 +7,7 @@ use yepiao_platform::files::persist_new;
 use yepiao_platform::private;
 use zeroize::Zeroizing;
 
-use crate::cli::args::{flag, path_option};
+use crate::cli::args::{flag, output_option};
 use crate::cli::files::{cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::random;
@@ -15,7 +15,7 @@ use crate::cli::random;
 pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")
         .about(lang.pick("生成服务的密钥文件", "generate a secrets file"))
-        .arg(path_option("out", "FILE").required(true).help(
+        .arg(output_option(
             lang.pick("写到哪个新文件，只有自己可读", "the file to create, readable only by you"),
         ))
         .arg(flag("test").help(lang.pick("只用于测试", "for tests only")))

@@ -97,14 +97,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         Some(seat) if !key_path.exists() => begin(matches, key_path, seat, lang)?,
         _ => Key::open(key_path, matches, lang)?,
     };
-    let Some((index, shape)) = key.custody().seat() else {
+    let Some((index, shape)) = key.custody.seat() else {
         let text = lang
             .pick("这是一人一把的钥匙，不是共管钥匙", "this is an individual key, not a joint key");
         return Err(CommandError::at(key_path, text));
     };
 
     // A key can sign only one poll, so a first run must never pick up one that is spent.
-    if seat.is_some() && key.custody().locked_to().is_some() {
+    if seat.is_some() && key.custody.locked_to().is_some() {
         let text = lang.pick(
             "这把钥匙已经用于一次表决；新的表决请另起一个文件名，并换一个文件夹",
             "this key was used for a poll; for a new one, choose another name and folder",
@@ -121,7 +121,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     }
 
     let table = read_message_table(folder, shape.members(), lang)?;
-    let advanced = key.custody_mut().advance(&table, &mut random(lang)?);
+    let advanced = key.custody.advance(&table, &mut random(lang)?);
     let Some(advanced) = advanced else { return Ok(Exit::Good) };
     let progress = advanced.map_err(|fault| member_error(folder, &fault, lang))?;
 

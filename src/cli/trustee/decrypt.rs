@@ -4,7 +4,7 @@
 use super::key::Key;
 use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument, signatures};
-use crate::cli::args::{path_option, required_path};
+use crate::cli::args::{output_option, path_option, required_path};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
@@ -22,11 +22,7 @@ pub(super) fn command(lang: Language) -> Command {
             "a trustee's signature (repeatable)",
         )))
         .arg(key_argument(lang))
-        .arg(
-            path_option("out", "FILE")
-                .required(true)
-                .help(lang.pick("开票数据写到此文件", "write the partial decryption here")),
-        )
+        .arg(output_option(lang.pick("开票数据写到此文件", "write the partial decryption here")))
         .arg(passphrase::argument(lang))
 }
 

@@ -37,7 +37,8 @@ fn write_encrypted<'p>(
 pub(super) struct Key<'p> {
     path: &'p Path,
     vault: Vault<'p>,
-    custody: Custody,
+    /// After a change, call [`Self::save`] before publishing anything derived from it.
+    pub(super) custody: Custody,
     lang: Language,
 }
 
@@ -73,16 +74,6 @@ impl<'p> Key<'p> {
         let (vault, plaintext) = Vault::open(path, passphrase, lang)?;
         let custody = Custody::parse(&plaintext).map_err(|fault| fault.in_file(path, lang))?;
         Ok(Self { path, vault, custody, lang })
-    }
-
-    /// The decrypted contents of the file.
-    pub(super) const fn custody(&self) -> &Custody {
-        &self.custody
-    }
-
-    /// After a change, call [`Self::save`] before publishing anything derived from it.
-    pub(super) const fn custody_mut(&mut self) -> &mut Custody {
-        &mut self.custody
     }
 
     /// Writes the changed state to disk.

@@ -5,7 +5,7 @@ use yepiao_election::participants::custody::Custody;
 use yepiao_election::trustees::Item;
 
 use super::{key, key_argument, name_argument};
-use crate::cli::args::{path_option, required_path};
+use crate::cli::args::{output_option, required_path};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
@@ -19,11 +19,7 @@ pub(super) fn command(lang: Language) -> Command {
             "generate a decryption key for a single trustee",
         ))
         .arg(key_argument(lang))
-        .arg(
-            path_option("out", "FILE")
-                .required(true)
-                .help(lang.pick("公开的一半写到此文件", "write the public key here")),
-        )
+        .arg(output_option(lang.pick("公开的一半写到此文件", "write the public key here")))
         .arg(name_argument(lang))
         .arg(passphrase::argument(lang))
         .arg(vault::work_argument(lang))

@@ -12,7 +12,8 @@ use crate::cli::args::{list_paths, path_argument, path_option, required_path};
 use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
-    address, audited, describe_losses, entries, parse_saved_note, refuse_public_record,
+    address, audited, describe_losses, entries, later_option, parse_saved_note,
+    refuse_public_record,
 };
 use crate::cli::{CommandError, vault};
 
@@ -30,12 +31,7 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
         path_option("checkpoint", "FILE").action(ArgAction::Append).help(
             lang.pick("投票期间保存的防改码；可写多次", "a checkpoint you saved (repeatable)"),
         ),
-        path_option("later", "FILE").action(ArgAction::Append).requires("checkpoint").help(
-            lang.pick(
-                "防改码比档案新时：其后的公开记录；可写多次",
-                "log entries added later (repeatable)",
-            ),
-        ),
+        later_option("FILE", lang),
     ]
 }
 

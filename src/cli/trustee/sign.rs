@@ -9,7 +9,7 @@ use yepiao_election::record::ToDecrypt;
 use super::key::Key;
 use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument};
-use crate::cli::args::{flag, option, optional_text, path_option, required_path};
+use crate::cli::args::{flag, option, optional_text, output_option, required_path};
 use crate::cli::confirm::{confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
@@ -36,11 +36,7 @@ pub(super) fn command(lang: Language) -> Command {
             ),
         ))
         .arg(key_argument(lang))
-        .arg(
-            path_option("out", "FILE")
-                .required(true)
-                .help(lang.pick("签名写到此文件", "write the signature here")),
-        )
+        .arg(output_option(lang.pick("签名写到此文件", "write the signature here")))
         .arg(passphrase::argument(lang))
 }
 

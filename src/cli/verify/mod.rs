@@ -108,12 +108,7 @@ pub(super) fn command(lang: Language) -> Command {
             "公告栏上或别人保存的防改码：证明公开记录没有改过",
             "check the log against a saved checkpoint",
         )))
-        .arg(path_option("later", file).action(ArgAction::Append).requires("checkpoint").help(
-            lang.pick(
-                "防改码比档案新时：其后的公开记录；可写多次",
-                "log entries added later (repeatable)",
-            ),
-        ))
+        .arg(later_option(file, lang))
         .arg(path_option("receipt", file).action(ArgAction::Append).help(lang.pick(
             "您的回执：证明选票或答复在里面；可写多次",
             "a receipt to look for; can be repeated",
@@ -147,6 +142,13 @@ pub(super) fn command(lang: Language) -> Command {
             json::DESCRIPTION,
             evidence::DESCRIPTION
         ))
+}
+
+/// `--later`, for a command that also takes `--checkpoint`.
+pub(super) fn later_option(value_name: &'static str, lang: Language) -> Arg {
+    let help = lang
+        .pick("防改码比档案新时：其后的公开记录；可写多次", "log entries added later (repeatable)");
+    path_option("later", value_name).action(ArgAction::Append).requires("checkpoint").help(help)
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {

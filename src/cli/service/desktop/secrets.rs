@@ -74,7 +74,7 @@ pub(super) fn recover(
     running: Option<&SecretsText>,
 ) -> Result<bool, CommandError> {
     let data = desktop.home.current()?;
-    let Some(text) = choose_best(desktop, &data, list_copies(desktop, &data, running)) else {
+    let Some(text) = find_best(desktop, &data, running) else {
         return Ok(false);
     };
 
@@ -87,9 +87,7 @@ pub(super) fn has_better_copy(
     running: &SecretsText,
 ) -> Result<bool, CommandError> {
     let data = desktop.home.current()?;
-    let best = choose_best(desktop, &data, list_copies(desktop, &data, Some(running)));
-
-    Ok(best.is_some_and(|text| text != *running))
+    Ok(find_best(desktop, &data, Some(running)).is_some_and(|text| text != *running))
 }
 
 /// Returns secrets that will open a backup. `running` are those of the service.
@@ -98,8 +96,7 @@ pub(super) fn prepare_backup(
     data: &DataFolder,
     running: &SecretsText,
 ) -> Result<SecretsText, CommandError> {
-    let candidates = list_copies(desktop, data, Some(running));
-    let text = choose_best(desktop, data, candidates).ok_or_else(|| unusable(desktop.lang))?;
+    let text = find_best(desktop, data, Some(running)).ok_or_else(|| unusable(desktop.lang))?;
 
     desktop.home.check(replace(&data.spare_secrets(), &text))?;
     repair(desktop, data, &text)?;
@@ -127,20 +124,19 @@ fn name_replaced(path: &Path) -> io::Result<PathBuf> {
     Ok(path.with_extension(format!("{REPLACED}{digest:.8}")))
 }
 
-/// Lists the running service's secrets, their file, its spare, and those on every stick. The first
-/// win a tie, because damage to a signing key does not show in the data.
-fn list_copies(
+/// Chooses among the running service's secrets, their file, its spare, and those on every stick.
+/// The first win a tie, because damage to a signing key does not show in the data.
+fn find_best(
     desktop: &Desktop,
     data: &DataFolder,
     running: Option<&SecretsText>,
-) -> Vec<SecretsText> {
+) -> Option<SecretsText> {
     let mut copies: Vec<SecretsText> = running.cloned().into_iter().collect();
     copies.extend(read_all(desktop, [data.secrets(), data.spare_secrets()]));
     for folder in desktop.drives.data_folders() {
         copies.extend(read_folder(desktop, &folder));
     }
-
-    copies
+    choose_best(desktop, data, copies)
 }
 
 /// Reads all secrets in a folder that this computer can open without asking, current ones first.
