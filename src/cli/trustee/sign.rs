@@ -115,7 +115,7 @@ fn compare_digits(
     let missing = lang.pick(
         "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
         "nothing is signed yet: ask another trustee to read out the digits over the \
-             phone, and run this again with --heard \"DIGITS\"",
+         phone, and run this again with --heard \"DIGITS\"",
     );
     confirm_value(optional_text(matches, "heard"), prompt, missing, describe_mismatch, lang)
 }
