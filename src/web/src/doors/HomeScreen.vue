@@ -1,12 +1,13 @@
 <script setup lang="ts">
 /** Lists the homes that were promised a visit, followed by all stairwells. */
-import { Building2, ChevronRight, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
+import { Building2, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
 import { ref } from 'vue';
 import { extentSaid } from '../base/extent.ts';
 import { moment, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
+import GoRow from '../base/parts/GoRow.vue';
 import { PURPOSES } from '../base/purposes.ts';
 import { nameStair } from '../desk/words.ts';
 import { describeState } from '../community/lists/headline.ts';
@@ -76,14 +77,12 @@ function signOut(): void {
     </button>
     <PromisedList :round="round" />
     <div class="card list">
-      <button
+      <GoRow
         v-for="{ first, text, homes } in listStairs(round)"
         :key="first.number"
-        type="button"
-        class="go"
+        :icon="Building2"
         @click="goTo({ poll: round.poll, stair: first.number })"
       >
-        <AppIcon :icon="Building2" />
         <span class="grow">
           <b>{{ t(nameStair(first)) }}</b>
           {{ ' ' }}
@@ -91,8 +90,7 @@ function signOut(): void {
             {{ t(text) }}
           </span>
         </span>
-        <AppIcon :icon="ChevronRight" />
-      </button>
+      </GoRow>
     </div>
   </section>
   <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
@@ -100,14 +98,12 @@ function signOut(): void {
     <p class="hint">{{ t(PURPOSES[list.purpose]) }} · {{ t(describeState(list)) }}</p>
     <p class="hint">{{ t(TEXTS.sendLinesSoon) }}</p>
     <div class="card list">
-      <button
+      <GoRow
         v-for="stair in groupByStair(households)"
         :key="stair[0].voter"
-        type="button"
-        class="go"
+        :icon="Building2"
         @click="goTo({ list: list.id, stair: stair[0].voter })"
       >
-        <AppIcon :icon="Building2" />
         <span class="grow">
           <b>{{ t(nameStair(stair[0])) }}</b>
           {{ ' ' }}
@@ -115,8 +111,7 @@ function signOut(): void {
             {{ t(toAsk(countUnanswered(stair))) }}
           </span>
         </span>
-        <AppIcon :icon="ChevronRight" />
-      </button>
+      </GoRow>
     </div>
   </section>
   <p class="hint">

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Lists the homes that were promised a visit, earliest first. */
-import { ChevronRight, DoorClosed } from 'lucide';
+import { DoorClosed } from 'lucide';
 import { computed } from 'vue';
 import { deadline, room, short } from '../base/figures.ts';
-import AppIcon from '../base/parts/AppIcon.vue';
+import GoRow from '../base/parts/GoRow.vue';
 import { t } from '../i18n/index.ts';
 import { findDue } from './homes.ts';
 import { goTo } from './place.ts';
@@ -21,14 +21,12 @@ const homes = computed(() =>
   <template v-if="homes.length > 0">
     <h2>{{ t(TEXTS.promised) }}</h2>
     <div class="card list">
-      <button
+      <GoRow
         v-for="home in homes"
         :key="home.number"
-        type="button"
-        class="go"
+        :icon="DoorClosed"
         @click="goTo({ poll: round.poll, door: home.number })"
       >
-        <AppIcon :icon="DoorClosed" />
         <span class="grow">
           <b>{{ t(room(home)) }}</b>
           {{ ' ' }}
@@ -36,8 +34,7 @@ const homes = computed(() =>
           {{ ' ' }}
           <span class="small soft keep date">{{ t(promisedBy(short(deadline(findDue(home))))) }}</span>
         </span>
-        <AppIcon :icon="ChevronRight" />
-      </button>
+      </GoRow>
     </div>
   </template>
 </template>

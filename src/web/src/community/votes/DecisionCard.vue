@@ -1,16 +1,15 @@
 <script setup lang="ts">
 /** Shows a poll's result, with links to its certificate, its record and the verifier. */
-import { Check, Minus } from 'lucide';
+import { computed } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { day } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import GoRow from '../../base/parts/GoRow.vue';
 import { orNone, useQuery } from '../../base/query.ts';
 import { DECIDED_NOTHING } from '../../base/undecided.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { listCaveats, listCurrentItems } from '../../public/result/current.ts';
-import { tagOf } from '../../public/result/verdict.ts';
+import OutcomeTag from '../../public/result/OutcomeTag.vue';
 import type { CommunityPoll } from './states.ts';
 
 const { poll } = defineProps<{ poll: CommunityPoll }>();
@@ -21,12 +20,7 @@ const outcomes = useQuery(async () => {
   );
   const lot = isTied ? await orNone(fetchJson(`polls/${poll.id}/tie-lot`)) : null;
 
-  const items = listCurrentItems(result, lot).map(({ item, outcome }) => ({
-    title: item.title,
-    isUndecided: outcome.verdict === 'no_decision',
-    ...tagOf(outcome),
-  }));
-  return { items, caveats: listCaveats(result) };
+  return { items: listCurrentItems(result, lot), caveats: listCaveats(result) };
 });
 
 const TEXTS = {
@@ -35,6 +29,7 @@ const TEXTS = {
   closedOn: bilingual('投票截止于', 'voting ended '),
   resultFinal: bilingual('结果已生效', 'Final'),
 };
+const finality = computed(() => (poll.state === 'published' ? TEXTS.resultNotFinal : TEXTS.resultFinal));
 const EVIDENCE_LINKS = [
   { name: bilingual('全部数字和结果证书', 'All figures, and the certificate'), href: `/p/${poll.id}#/result` },
   { name: bilingual('下载选举档案', 'Download the record'), href: `/p/${poll.id}#/files` },
@@ -46,35 +41,25 @@ const EVIDENCE_LINKS = [
   <section class="card lines outcomes">
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
     <p class="small soft">
-      {{
-        t(
-          poll.decided_nothing
-            ? DECIDED_NOTHING
-            : poll.state === 'published'
-              ? TEXTS.resultNotFinal
-              : TEXTS.resultFinal,
-        )
-      }}<template v-if="poll.closes">
+      {{ t(poll.decided_nothing ? DECIDED_NOTHING : finality) }}<template v-if="poll.closes">
         · {{ t(TEXTS.closedOn) }}{{ t(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}
       </template>
     </p>
     <AskedPart v-slot="{ value }" :asked="outcomes">
       <p v-for="caveat in value.caveats" :key="caveat.en" class="panel warn small">{{ t(caveat) }}</p>
       <a
-        v-for="({ title, isUndecided, word, tone }, index) in value.items"
+        v-for="({ item, outcome }, index) in value.items"
         :key="index"
         class="go small"
         :href="`/p/${poll.id}#/result`"
       >
         <span class="grow">
-          <span lang="zh-CN">{{ title }}</span>
-          <span v-if="isUndecided" class="soft">
+          <span lang="zh-CN">{{ item.title }}</span>
+          <span v-if="outcome.verdict === 'no_decision'" class="soft">
             <br />{{ t(TEXTS.undecided) }}
           </span>
         </span>{{ ' ' }}
-        <span class="tag" :class="tone">
-          <AppIcon :icon="tone === 'good' ? Check : Minus" />{{ t(word) }}
-        </span>
+        <OutcomeTag :outcome="outcome" />
       </a>
     </AskedPart>
     <GoRow v-for="{ name, href } in EVIDENCE_LINKS" :key="href" class="small" :href="href">

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The buttons that print a report and save the file that it is about. */
 import { Download } from 'lucide';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import { saveBytes } from '../../base/save.ts';
+import IconButton from '../../guide/IconButton.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { EVIDENCE_TEXTS } from '../evidence/words.ts';
 import PrintButton from '../sheet/PrintButton.vue';
@@ -23,9 +23,7 @@ const { main = false } = defineProps<{
     <PrintButton v-if="sheet" :sheet="sheet" :main="main" />
     <slot />
     <template v-if="fetched">
-      <button type="button" class="button" @click="saveBytes(fetched, fileName)">
-        <AppIcon :icon="Download" />{{ t(saveLabel) }}
-      </button>
+      <IconButton :icon="Download" :label="saveLabel" @click="saveBytes(fetched, fileName)" />
       <p class="hint">{{ t(EVIDENCE_TEXTS.saveHint) }}</p>
     </template>
   </div>

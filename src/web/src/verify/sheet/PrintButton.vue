@@ -2,9 +2,8 @@
 /** Shows the report as it will be printed. */
 import { Printer } from 'lucide';
 import { ref } from 'vue';
-import AppIcon from '../../base/parts/AppIcon.vue';
+import IconButton from '../../guide/IconButton.vue';
 import PrintView from '../../guide/PrintView.vue';
-import { t } from '../../i18n/index.ts';
 import ReportSheet from './ReportSheet.vue';
 import { SHEET_TEXTS, type Sheet } from './sheet.ts';
 
@@ -14,9 +13,7 @@ const isShown = ref(false);
 
 <template>
   <div>
-    <button type="button" class="button" :class="{ main }" @click="isShown = true">
-      <AppIcon :icon="Printer" />{{ t(SHEET_TEXTS.print) }}
-    </button>
+    <IconButton :class="{ main }" :icon="Printer" :label="SHEET_TEXTS.print" @click="isShown = true" />
     <PrintView v-if="isShown" :note="SHEET_TEXTS.printNote" @close="isShown = false">
       <ReportSheet :sheet="sheet" />
     </PrintView>
