@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The community's home screen, with current actions, permanent links, and the latest notices, issues and accounts. */
 import { Smartphone, SquarePen, Wrench } from 'lucide';
-import { computed, watch } from 'vue';
+import { computed, defineAsyncComponent, watch } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { count } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -12,19 +12,17 @@ import { linkTo } from '../../public/place.ts';
 import AccountsTable from '../board/AccountsTable.vue';
 import BoardLines from '../board/BoardLines.vue';
 import { listOpenPolls, path, type Community } from '../community.ts';
-import { toComponent } from '../lazy.ts';
-import type { Loader } from '../registry.ts';
 import { PAGE_TEXTS } from '../words.ts';
 import PollCover from './PollCover.vue';
 
 const { community } = defineProps<{ community: Community }>();
-const loadRestoreNote: Loader = () => import('../parts/RestoreNote.vue');
-const loadBoardWatch: Loader = () => import('../board/BoardWatch.vue');
-const loadRegistrations: Loader = () => import('../../public/register/OwnRegistrations.vue');
-const loadRunning: Loader = () => import('../votes/RunningThings.vue');
-const loadCommittee: Loader = () => import('../committee/CommitteeLink.vue');
-const loadIssues: Loader = () => import('../issues/LatestIssues.vue');
-const loadPetitions: Loader = () => import('../petitions/PetitionsCard.vue');
+const RestoreNote = defineAsyncComponent(() => import('../parts/RestoreNote.vue'));
+const BoardWatch = defineAsyncComponent(() => import('../board/BoardWatch.vue'));
+const OwnRegistrations = defineAsyncComponent(() => import('../../public/register/OwnRegistrations.vue'));
+const RunningThings = defineAsyncComponent(() => import('../votes/RunningThings.vue'));
+const CommitteeLink = defineAsyncComponent(() => import('../committee/CommitteeLink.vue'));
+const LatestIssues = defineAsyncComponent(() => import('../issues/LatestIssues.vue'));
+const PetitionsCard = defineAsyncComponent(() => import('../petitions/PetitionsCard.vue'));
 
 const openPoll = computed(() => listOpenPolls(community)[0]);
 const latestEntries = useQuery(async () => {
@@ -87,18 +85,13 @@ const TEXTS = {
     <p v-if="community.address" lang="zh-CN">{{ community.address }}</p>
     <p v-if="sizeSentence">{{ t(sizeSentence) }}</p>
   </div>
-  <component
-    :is="toComponent(loadRestoreNote)"
-    v-if="community.lost_periods"
-    :community="community"
-    about="community"
-  />
-  <component :is="toComponent(loadBoardWatch)" />
-  <component :is="toComponent(loadRegistrations)" :community="community.id" />
-  <component :is="toComponent(loadRunning)" :community="community" is-first-screen />
+  <RestoreNote v-if="community.lost_periods" :community="community" about="community" />
+  <BoardWatch />
+  <OwnRegistrations :community="community.id" />
+  <RunningThings :community="community" is-first-screen />
   <div class="card lines">
     <GoRow :icon="Wrench" :label="TEXTS.raise" href="#/issues/new" />
-    <component :is="toComponent(loadCommittee)" />
+    <CommitteeLink />
     <GoRow :icon="Smartphone" :label="PAGE_TEXTS.changePhone" href="#/phone" />
     <GoRow :icon="SquarePen" :label="PAGE_TEXTS.register" href="#/register" />
   </div>
@@ -111,7 +104,7 @@ const TEXTS = {
       <BoardLines :lines="value.items" :community="community" />
     </AskedPart>
   </section>
-  <component :is="toComponent(loadIssues)" :community="community" />
+  <LatestIssues :community="community" />
   <section v-if="community.last_accounts" class="card lines">
     <div class="card-head">
       <h2>{{ t(TEXTS.accounts) }}</h2>
@@ -129,5 +122,5 @@ const TEXTS = {
     <AccountsTable :period="community.last_accounts.period" :accounts="community.last_accounts.accounts" />
     <p v-if="community.last_accounts.changed" class="small soft">{{ t(TEXTS.changed) }}</p>
   </section>
-  <component :is="toComponent(loadPetitions)" :community="community" />
+  <PetitionsCard :community="community" />
 </template>
