@@ -11,7 +11,7 @@ import { useApplicant } from './applicant.ts';
 import ApprovalScreen from './ApprovalScreen.vue';
 import type { Home } from './homes.ts';
 import OnlineProblem from './OnlineProblem.vue';
-import { withTimeout } from './phone.ts';
+import { toOptions } from './phone.ts';
 import { goBack } from './place.ts';
 import { findHome } from './rounds.ts';
 import SerialForm from './SerialForm.vue';
@@ -32,11 +32,8 @@ const hasDialled = ref(false);
 const numbersForm = useForm();
 const showNumbers = (): Promise<void> =>
   numbersForm.send(async () => {
-    const params = { path: { community: round.community, poll: round.poll, number: home.number } };
-    const answer = await api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', {
-      params,
-      ...withTimeout(),
-    });
+    const options = toOptions({ community: round.community, poll: round.poll, number: home.number });
+    const answer = await api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', options);
     phones.value = answer.phones;
   });
 

@@ -5,7 +5,7 @@ import { useForm } from '../base/form.ts';
 import type { Schema } from '../base/query.ts';
 import { api } from '../desk/client.ts';
 import { t } from '../i18n/index.ts';
-import { catchUp, withTimeout } from './phone.ts';
+import { catchUp, toOptions } from './phone.ts';
 import { TEXTS } from './words.ts';
 
 export type Applicant = Schema<'OwnerToCheck'> & { readonly serial: string };
@@ -19,7 +19,7 @@ export function useApplicant(community: string) {
       // The server can refuse whoever delivered the slip only once it knows about the delivery.
       if (!(await catchUp())) throw new Refused('offline', t(TEXTS.needsSignal));
 
-      const request = { params: { path: { community } }, body: { serial }, ...withTimeout() };
+      const request = { ...toOptions({ community }), body: { serial } };
       applicant.value = {
         ...(await api.POST('/api/v1/communities/{community}/check-requests/look', request)),
         serial,

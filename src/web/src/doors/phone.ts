@@ -77,20 +77,22 @@ export function withTimeout(): { signal: AbortSignal } {
   return { signal: controller.signal };
 }
 
+/** A request's path parameters and timeout. */
+export const toOptions = <Path>(path: Path) => ({ params: { path }, ...withTimeout() });
+
 async function postVisitChange(tap: Extract<Tap, { poll: string }>): Promise<Home> {
   const path = { community: tap.community, poll: tap.poll };
   if ('withdraws' in tap) {
-    return api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
-      params: { path: { ...path, visit: tap.withdraws } },
-      ...withTimeout(),
-    });
+    return api.POST(
+      '/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back',
+      toOptions({ ...path, visit: tap.withdraws }),
+    );
   }
 
   const photo = await readPhoto(tap);
   return api.POST('/api/v1/communities/{community}/polls/{poll}/visits', {
-    params: { path },
+    ...toOptions(path),
     body: { ...tap.visit, ...(photo && { photo }) },
-    ...withTimeout(),
   });
 }
 
@@ -105,11 +107,9 @@ async function post(tap: Tap): Promise<(old: Snapshot) => Snapshot> {
     return (old) => ({ ...old, rounds: old.rounds.map((round) => (round.poll === tap.poll ? update(round) : round)) });
   }
 
-  const params = { path: { community: tap.community, list: tap.list } };
   const { household } = await api.POST('/api/v1/communities/{community}/lists/{list}/lines', {
-    params,
+    ...toOptions({ community: tap.community, list: tap.list }),
     body: tap.line,
-    ...withTimeout(),
   });
   const update = (round: ListRound): ListRound => ({
     ...round,
@@ -144,18 +144,12 @@ let isLeaving = false;
 
 /** Loads a community's open consultations, each with the offset between the server's clock and the phone's. */
 async function loadConsultations(community: string): Promise<[ListRound, number][]> {
-  const { items } = await api.GET('/api/v1/communities/{community}/lists', {
-    params: { path: { community } },
-    ...withTimeout(),
-  });
+  const { items } = await api.GET('/api/v1/communities/{community}/lists', toOptions({ community }));
 
   const rounds: [ListRound, number][] = [];
   for (const list of (items as NamedList[]).filter(({ takes_lines }) => takes_lines)) {
-    const params = { path: { community, list: list.id } };
-    const households = await api.GET('/api/v1/communities/{community}/lists/{list}/households', {
-      params,
-      ...withTimeout(),
-    });
+    const path = { community, list: list.id };
+    const households = await api.GET('/api/v1/communities/{community}/lists/{list}/households', toOptions(path));
     rounds.push([{ community, list, households: households.items }, Date.parse(households.now) - Date.now()]);
   }
   return rounds;
@@ -164,13 +158,10 @@ async function loadConsultations(community: string): Promise<[ListRound, number]
 /** Loads a poll's homes, with the offset between the server's clock and the phone's. */
 async function loadRound(community: string, poll: string, title: string): Promise<[Round, number]> {
   const path = { community, poll };
-  const summary = await api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', {
-    params: { path },
-    ...withTimeout(),
-  });
+  const summary = await api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', toOptions(path));
   const clockOffset = Date.parse(summary.now) - Date.now();
 
-  const details = await api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...withTimeout() });
+  const details = await api.GET('/api/v1/public/polls/{poll}', toOptions({ poll }));
   const doors = await readWhole((cursor) => {
     const params = { path, query: { limit: PAGE_SIZE, ...(cursor && { cursor }) } };
     return api.GET('/api/v1/communities/{community}/polls/{poll}/homes', { params, ...withTimeout() });
