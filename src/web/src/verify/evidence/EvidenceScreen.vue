@@ -21,7 +21,7 @@ import { SHEET_TEXTS, type Sheet } from '../sheet/sheet.ts';
 import WarningList from '../sheet/WarningList.vue';
 import FingerprintCard from './FingerprintCard.vue';
 import VerdictBand from './VerdictBand.vue';
-import { EVIDENCE_TEXTS } from './words.ts';
+import { EVIDENCE_TEXTS, MORE_PROMPT, NOTICE_PROMPT, RECEIPT_PROMPT } from './words.ts';
 
 /** `evidence` is undefined if a check failed. `fetched` is set if the page downloaded the file. */
 const { sheet, evidence } = defineProps<{
@@ -38,22 +38,8 @@ const text = computed(() => evidence?.list?.wording?.text ?? evidence?.board?.en
  * The prompt for a saved receipt, or for a printed notice if the file covers a post. It changes once one has matched.
  */
 const keep = computed(() => {
-  const first = evidence?.list
-    ? {
-        title: EVIDENCE_TEXTS.keep,
-        hint: EVIDENCE_TEXTS.keepHint,
-        choose: EVIDENCE_TEXTS.keepChoose,
-        paste: EVIDENCE_TEXTS.paste,
-      }
-    : {
-        title: EVIDENCE_TEXTS.keepNotice,
-        hint: EVIDENCE_TEXTS.keepNoticeHint,
-        choose: EVIDENCE_TEXTS.noticeChoose,
-        paste: EVIDENCE_TEXTS.noticePaste,
-      };
-  return sheet.kept.some(({ tone }) => tone === 'passed')
-    ? { ...first, title: EVIDENCE_TEXTS.keepMore, hint: EVIDENCE_TEXTS.keepMoreHint }
-    : first;
+  const first = evidence?.list ? RECEIPT_PROMPT : NOTICE_PROMPT;
+  return sheet.kept.some(({ tone }) => tone === 'passed') ? { ...first, ...MORE_PROMPT } : first;
 });
 const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand(stamp, stamp.file)).join('\n'));
 </script>

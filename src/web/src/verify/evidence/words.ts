@@ -18,23 +18,6 @@ export const EVIDENCE_TEXTS = {
     '已经读到您留存的回执或防改码。请再选择证据文件（evidence.zip），两者一起核对。',
     'Your receipt or checkpoint has been read. Now choose the evidence file (evidence.zip) to check it against.',
   ),
-  keep: bilingual('核对我留存的回执', 'Check your saved receipt'),
-  keepHint: bilingual(
-    '只看文件，查不出它是不是整份重做过。打开您保存的回执图片，或公告上二维码的照片，就能查出来。',
-    'The whole file could have been rewritten. To check, open the picture of your receipt or a photo of a notice’s QR code.',
-  ),
-  keepNotice: bilingual('核对墙上的公告', 'Check the printed notice'),
-  keepNoticeHint: bilingual(
-    '只看文件，查不出它是不是整份重做过。给墙上公告的二维码拍张照片，在这里打开，就能查出来。',
-    'The whole file could have been rewritten. To check, open a photo of the printed notice’s QR code.',
-  ),
-  keepMore: bilingual('再核对一张（可以不做）', 'Check another (optional)'),
-  keepMoreHint: bilingual(
-    '您给的已经核对过，结果在最上面。还有别的，可以在这里打开。',
-    'The result is at the top of the page. If you saved other receipts or checkpoints, open them here.',
-  ),
-  noticeChoose: bilingual('打开二维码的照片', 'Open a photo of the QR code'),
-  noticePaste: bilingual('或者粘贴扫出来的链接', 'Or paste its link'),
   ownPage: bilingual('让报告写上我家的房号和选择', 'Include my flat and response in the report'),
   ownPageHint: bilingual(
     '验证身份以后，点“核对这张回执”，就回到这里。',
@@ -42,8 +25,6 @@ export const EVIDENCE_TEXTS = {
   ),
   save: bilingual('保存这份证据文件', 'Save this evidence file'),
   saveHint: bilingual('交核验报告时，要连这份文件一起交。', 'Submit the saved file with the report.'),
-  keepChoose: bilingual('打开回执图片或文件', 'Open a picture or a file'),
-  paste: bilingual('或者粘贴回执的链接、文字', 'Or paste its link or text'),
   fingerprint: bilingual('小区印记', 'Community fingerprint'),
   compareFingerprint: bilingual(
     '应与楼道里张贴的相同，否则什么也不能证明',
@@ -59,6 +40,32 @@ export const EVIDENCE_TEXTS = {
     'This page did not check the authority’s signature. Get its root certificate, unpack the file, and run:',
   ),
 } satisfies Readonly<Record<string, Bilingual>>;
+
+export const RECEIPT_PROMPT = {
+  title: bilingual('核对我留存的回执', 'Check your saved receipt'),
+  hint: bilingual(
+    '只看文件，查不出它是不是整份重做过。打开您保存的回执图片，或公告上二维码的照片，就能查出来。',
+    'The whole file could have been rewritten. To check, open the picture of your receipt or a photo of a notice’s QR code.',
+  ),
+  choose: bilingual('打开回执图片或文件', 'Open a picture or a file'),
+  paste: bilingual('或者粘贴回执的链接、文字', 'Or paste its link or text'),
+};
+export const NOTICE_PROMPT = {
+  title: bilingual('核对墙上的公告', 'Check the printed notice'),
+  hint: bilingual(
+    '只看文件，查不出它是不是整份重做过。给墙上公告的二维码拍张照片，在这里打开，就能查出来。',
+    'The whole file could have been rewritten. To check, open a photo of the printed notice’s QR code.',
+  ),
+  choose: bilingual('打开二维码的照片', 'Open a photo of the QR code'),
+  paste: bilingual('或者粘贴扫出来的链接', 'Or paste its link'),
+};
+export const MORE_PROMPT = {
+  title: bilingual('再核对一张（可以不做）', 'Check another (optional)'),
+  hint: bilingual(
+    '您给的已经核对过，结果在最上面。还有别的，可以在这里打开。',
+    'The result is at the top of the page. If you saved other receipts or checkpoints, open them here.',
+  ),
+};
 
 const FAULTS: Readonly<Record<EvidenceCheck, Bilingual>> = {
   container: bilingual('压缩包损坏了，或夹带了别的东西', 'The zip is damaged or contains hidden data'),
