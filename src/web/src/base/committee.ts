@@ -25,13 +25,7 @@ export const BELOW_MINIMUM = bilingual(
 
 export const describeAlternate = (rank: number): Bilingual => bilingual(`第 ${rank} 候补`, `Alternate ${rank}`);
 
-export function describeTerm({
-  starts_on,
-  ends_on,
-}: {
-  readonly starts_on: string;
-  readonly ends_on: string;
-}): Bilingual {
+export function describeTerm({ starts_on, ends_on }: Pick<Schema<'PublicTerm'>, 'starts_on' | 'ends_on'>): Bilingual {
   const from = dayNamed(starts_on);
   const until = dayNamed(ends_on);
   return bilingual(`任期 ${from.zh}至${until.zh}`, `Term from ${from.en} to ${until.en}`);

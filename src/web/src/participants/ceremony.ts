@@ -123,17 +123,12 @@ export function deal(member: Member, { threshold }: Shape, senders: readonly Sen
 }
 
 function dealtPolynomial(reader: Reader) {
-  const { polynomial, secrets, coefexps, signature } = reader.fields([
-    'polynomial',
-    'secrets',
-    'coefexps',
-    'signature',
-  ]);
+  const fields = reader.fields(['polynomial', 'secrets', 'coefexps', 'signature']);
   return {
-    polynomial: polynomial.text(),
-    secrets: secrets.list((secret) => secret.text()),
-    coefexps: signedMessage(coefexps),
-    signature: proof(signature),
+    polynomial: fields.polynomial.text(),
+    secrets: fields.secrets.list((secret) => secret.text()),
+    coefexps: signedMessage(fields.coefexps),
+    signature: proof(fields.signature),
   };
 }
 

@@ -51,21 +51,14 @@ export function openEvidenceContainer(source: Source): Container | undefined {
 export type Index = ReturnType<typeof readIndex>;
 export const readIndex = (bytes: Uint8Array) =>
   readCanonical(bytes, (reader) => {
-    const { entry, files, form, format, key, made_at } = reader.fields([
-      'entry',
-      'files',
-      'form',
-      'format',
-      'key',
-      'made_at',
-    ]);
-    oneOf('yepiao/evidence/v1')(format);
+    const fields = reader.fields(['entry', 'files', 'form', 'format', 'key', 'made_at']);
+    oneOf('yepiao/evidence/v1')(fields.format);
     return {
-      entry: orNull(entry, wholeNumber),
-      files: files.map(digestText),
-      form: oneOf('public', 'full')(form),
-      key: key.text(),
-      madeAt: wholeNumber(made_at),
+      entry: orNull(fields.entry, wholeNumber),
+      files: fields.files.map(digestText),
+      form: oneOf('public', 'full')(fields.form),
+      key: fields.key.text(),
+      madeAt: wholeNumber(fields.made_at),
     };
   });
 

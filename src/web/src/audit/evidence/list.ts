@@ -117,17 +117,12 @@ export const readLine = (bytes: Uint8Array) =>
       enteredBy: orNull(fields.entered_by, readText),
       corrects: orNull(fields.corrects, wholeNumber),
       sender: orNull(fields.sender, (sender) => {
-        const { holder, is_number_changed, name, phone } = sender.fields([
-          'holder',
-          'is_number_changed',
-          'name',
-          'phone',
-        ]);
+        const person = sender.fields(['holder', 'is_number_changed', 'name', 'phone']);
         return {
-          holder: holder.text(),
-          name: name.text(),
-          phone: phone.text(),
-          isNumberChanged: is_number_changed.bool(),
+          holder: person.holder.text(),
+          name: person.name.text(),
+          phone: person.phone.text(),
+          isNumberChanged: person.is_number_changed.bool(),
         };
       }),
       agent: orNull(fields.agent, readText),
@@ -237,13 +232,8 @@ export const readElectorate = (bytes: Uint8Array) =>
     };
   });
 
-export interface ResponseHash {
-  readonly number: number;
-  readonly hash: DigestText;
-}
-
 /** Reads `list/hashes.txt`. */
-export const readHashes = (bytes: Uint8Array): ResponseHash[] =>
+export const readHashes = (bytes: Uint8Array): { readonly number: number; readonly hash: DigestText }[] =>
   splitLines(bytes).map((line) => {
     const [, number, hash] = /^(0|[1-9]\d*) ([0-9a-f]{64})$/.exec(textOf(line) ?? '') ?? [];
     if (hash === undefined || !Number.isSafeInteger(Number(number))) throw new Fault('json', 'not a number and a hash');

@@ -4,18 +4,7 @@ import { computed, useId, useTemplateRef, watchPostEffect } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
 
-const {
-  label,
-  remark = '',
-  hint = '',
-  wrong = '',
-  lines = 1,
-  type = 'text',
-  most,
-  autocomplete,
-  inputmode = 'text',
-  optional = false,
-} = defineProps<{
+const { hint, wrong, lines = 1, type = 'text', most, inputmode = 'text' } = defineProps<{
   label: string;
   /** A few quieter words that continue the label. */
   remark?: string;

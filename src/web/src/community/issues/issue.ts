@@ -18,24 +18,14 @@ export const formatReplyAuthor = ({ party, relayed_by: by }: Schema<'IssueReply'
  * Returns the label and colour for an issue's state. An objection to a consultation stays unresolved until it is
  * closed, even if it has a reply.
  */
-export function describeState({
-  state,
-  list,
-  overdue,
-  past_first_due: isPastFirstDue,
-  links,
-  withdrawn_at: withdrawnAt,
-}: Issue): {
-  readonly name: Bilingual;
-  readonly tone: 'good' | 'warn' | 'bad' | '';
-} {
-  if (withdrawnAt) return { name: OBJECTION_TEXTS.withdrawn, tone: '' };
-  if (state === 'closed') return { name: list ? TEXTS.answered : TEXTS.closed, tone: 'good' };
-  if (overdue) return { name: TEXTS.overdue, tone: 'bad' };
-  if (isPastFirstDue) return { name: TEXTS.pastFirstDue, tone: 'bad' };
-  if (state === 'new') return { name: TEXTS.waiting, tone: 'warn' };
-  if (list) return { name: TEXTS.unresolved, tone: 'warn' };
-  const runningLink = links.filter(({ stage }) => stage === 'running').pop();
+export function describeState(issue: Issue): { readonly name: Bilingual; readonly tone: 'good' | 'warn' | 'bad' | '' } {
+  if (issue.withdrawn_at) return { name: OBJECTION_TEXTS.withdrawn, tone: '' };
+  if (issue.state === 'closed') return { name: issue.list ? TEXTS.answered : TEXTS.closed, tone: 'good' };
+  if (issue.overdue) return { name: TEXTS.overdue, tone: 'bad' };
+  if (issue.past_first_due) return { name: TEXTS.pastFirstDue, tone: 'bad' };
+  if (issue.state === 'new') return { name: TEXTS.waiting, tone: 'warn' };
+  if (issue.list) return { name: TEXTS.unresolved, tone: 'warn' };
+  const runningLink = issue.links.filter(({ stage }) => stage === 'running').pop();
   return { name: runningLink ? RUNNING_LINK_LABELS[runningLink.kind] : TEXTS.open, tone: 'warn' };
 }
 

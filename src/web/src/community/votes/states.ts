@@ -19,15 +19,9 @@ const RUNNING_STATES: Readonly<Partial<Record<CommunityPoll['state'], Bilingual>
   published: bilingual('结果公示', 'Result published'),
 };
 
-function describePoll({
-  state,
-  opens,
-  closes,
-  never_began: neverBegan,
-  start_delayed: isDelayed,
-  expected_start: expected,
-}: CommunityPoll): Bilingual | undefined {
-  if (neverBegan) return NEVER_BEGAN;
+function describePoll(poll: CommunityPoll): Bilingual | undefined {
+  const { state, opens, closes, expected_start: expected } = poll;
+  if (poll.never_began) return NEVER_BEGAN;
   if (state === 'open' && closes) {
     const { zh, en } = short(deadline(closes));
     return bilingual(`正在投票，${zh} 截止`, `Voting now, until ${en}`);
@@ -38,7 +32,7 @@ function describePoll({
   }
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));
-    return isDelayed
+    return poll.start_delayed
       ? bilingual(`原定${zh}投票，开始时间待定`, `Planned for ${en}, but delayed. No new date is set`)
       : bilingual(`${zh}开始投票`, `Voting begins on ${en}`);
   }

@@ -16,11 +16,6 @@ import { useSlip } from './slip.ts';
 import TourPart from './TourPart.vue';
 import { TEXTS, VOTING_STEPS } from './words.ts';
 
-interface PartState {
-  readonly done: number;
-  readonly action: Action;
-}
-
 const LOOPBACK = /^(?:localhost|127\.[\d.]+)$/;
 
 const command = `curl ${location.origin.replace('http://', '')}/api/v1/public/polls`;
@@ -28,7 +23,7 @@ const port = location.port || '80';
 const { slip, hasVoted } = useSlip();
 const canScan = computed(() => !LOOPBACK.test(new URL(slip.value?.url ?? location.href).hostname));
 
-const voting = computed((): PartState => {
+const voting = computed((): { done: number; action: Action } => {
   const start = { name: TEXTS.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) };
 
   const stage = tour.progress?.stage;

@@ -39,23 +39,15 @@ async function queryService(
     return { ...known, outcome: response.status === 404 ? 'gone' : 'erased' };
   if (!response.ok) return undefined;
 
-  const {
-    title,
-    state,
-    has_public_file: hasFile,
-    opening,
-    line,
-    is_replaced: isReplaced = false,
-    restores,
-  } = (await response.json()) as Schema<'ListReceiptStatus'>;
-  if (hasFile) return { estate: community, list: receipt.list };
+  const status = (await response.json()) as Schema<'ListReceiptStatus'>;
+  if (status.has_public_file) return { estate: community, list: receipt.list };
 
   return {
     ...known,
-    title,
-    isReplaced,
-    isRunning: state === 'open',
-    outcome: judgeReceipt(receipt, opening, line, restores),
+    title: status.title,
+    isReplaced: status.is_replaced ?? false,
+    isRunning: status.state === 'open',
+    outcome: judgeReceipt(receipt, status.opening, status.line, status.restores),
   };
 }
 
