@@ -4,8 +4,8 @@ import { Refused } from '../../base/api.ts';
 import { size } from '../../base/figures.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
-import { api, download, fileBody } from '../client.ts';
-import { saveBytes } from '../file.ts';
+import { api, fileBody } from '../client.ts';
+import { saveScan } from '../file.ts';
 
 const MAX_BYTES = 10 * 1024 * 1024;
 /** The longer side of a picture as the service stores it, in pixels. */
@@ -43,10 +43,8 @@ export async function uploadAnnex(community: string, file: File): Promise<Annex>
 }
 
 /** Downloads the same version of the file that owners will get. */
-export async function saveAnnex(community: string, { title, sha256 }: Annex): Promise<void> {
-  const file = await download(`/api/v1/communities/${community}/annexes/${sha256}`);
-  saveBytes(file, `${title}.${file.type === 'application/pdf' ? 'pdf' : 'jpg'}`);
-}
+export const saveAnnex = (community: string, { title, sha256 }: Annex): Promise<void> =>
+  saveScan(`/api/v1/communities/${community}/annexes/${sha256}`, title);
 
 /** Reminds staff to provide the printed copies that paper ballots refer to. */
 export const describePrintedCopies = (place: string | undefined): Bilingual =>

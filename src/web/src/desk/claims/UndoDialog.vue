@@ -32,13 +32,7 @@ async function undo(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog
-    v-slot="{ wrong }"
-    :heading="t(DECISION_TEXTS.undo)"
-    :button="t(DECISION_TEXTS.undo)"
-    :submit="undo"
-    danger
-  >
+  <FormDialog v-slot="{ wrong }" :heading="t(DECISION_TEXTS.undo)" :submit="undo" danger>
     <p class="panel warn">{{ t(revertsRoll ? DECISION_TEXTS.undoEffect : DECISION_TEXTS.undoApprovalEffect) }}</p>
     <ChoiceField
       v-model="reason"

@@ -134,7 +134,6 @@ async function remove(): Promise<void> {
         v-else
         :heading="t(TEXTS.remove)"
         :warning="t(TEXTS.removeNote)"
-        :button="t(TEXTS.remove)"
         :submit="remove"
         @close="idToRemove = ''"
       />

@@ -4,7 +4,7 @@ import { count } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api } from '../client.ts';
-import { newestVersion } from '../roll/voters.ts';
+import { newestVersion, votingTotals } from '../roll/voters.ts';
 
 const ROLES_WITH_ROLL_ACCESS = ['chair', 'member', 'supervisor', 'teller'];
 
@@ -18,7 +18,7 @@ async function readSize({ community, roles }: Schema<'CommunityWork'>): Promise<
     items: { length: buildings },
   } = await api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } });
 
-  const owners = count((version.parking_counts ? version.with_parking : version.without_parking).people);
+  const owners = count(votingTotals(version).people);
   return bilingual(
     `${owners} 位业主 · ${buildings} 栋楼`,
     `${owners} owners · ${buildings} ${buildings === 1 ? 'building' : 'buildings'}`,

@@ -1,9 +1,9 @@
 /** The contact for owners, which is entered once and used on all of a poll's notices and slips. */
-import { Refused } from '../../base/api.ts';
 import { t } from '../../i18n/index.ts';
 import { isMistypedPhone } from '../../public/objections/phone.ts';
 import { api, versioned } from '../client.ts';
 import type { PollPath } from '../parts/place.ts';
+import { refuseFields } from '../validate.ts';
 import { TEXTS } from './words.ts';
 
 export interface Helper {
@@ -35,8 +35,5 @@ export const isMistypedMobile = (text: string): boolean =>
 
 /** Throws a `phone` field error for a mistyped mobile number, which would otherwise appear on every notice and slip. */
 export function checkMobile(phone: string): void {
-  if (isMistypedMobile(phone))
-    throw new Refused('fields', t(TEXTS.mobileDigits), 422, 0, '', [
-      { pointer: '/phone', detail: t(TEXTS.mobileDigits) },
-    ]);
+  if (isMistypedMobile(phone)) refuseFields(TEXTS.mobileDigits, [{ pointer: '/phone', detail: t(TEXTS.mobileDigits) }]);
 }

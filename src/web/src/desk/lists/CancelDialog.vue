@@ -28,7 +28,6 @@ async function cancel(key: Form['key']): Promise<void> {
     v-slot="{ wrong }"
     :heading="t(TEXTS.cancelList)"
     :submit="cancel"
-    :button="t(TEXTS.cancelList)"
     :close-label="t(DESK_TEXTS.back)"
     danger
     problem-below

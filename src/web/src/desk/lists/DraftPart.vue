@@ -87,7 +87,6 @@ async function remove(): Promise<void> {
     v-if="isRemoving"
     :heading="t(TEXTS.removeDraft)"
     :warning="t(TEXTS.removeNote)"
-    :button="t(TEXTS.removeDraft)"
     :submit="remove"
     @close="isRemoving = false"
   />

@@ -123,7 +123,6 @@ async function close(key: Form['key']): Promise<void> {
     v-if="dialog === 'close'"
     :heading="t(TEXTS.closeList)"
     :warning="t(TEXTS.closeNote(list.takes_lines))"
-    :button="t(TEXTS.closeList)"
     :submit="close"
     @close="dialog = undefined"
   />

@@ -4,7 +4,6 @@
  * signed form and uploads its scan.
  */
 import { reactive, shallowRef, useId, useTemplateRef } from 'vue';
-import { Refused } from '../../base/api.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -21,6 +20,7 @@ import TimeField from '../parts/TimeField.vue';
 import { findFlatCard } from '../roll/voters.ts';
 import { closeOf } from '../timeline/dates.ts';
 import { tell } from '../told.ts';
+import { refuseFields } from '../validate.ts';
 import { labelled } from '../words.ts';
 import { KINDS, TEXTS, type Kind } from './words.ts';
 
@@ -50,8 +50,7 @@ const findVoter = (): Promise<void> =>
   send(async () => {
     const flatDetails = await findFlatCard(own.community, fields.room);
     voter.value = flatDetails?.polls.find(({ poll }) => poll === own.id)?.slip;
-    if (!voter.value)
-      throw new Refused('fields', t(TEXTS.noVoter), 422, 0, '', [{ pointer: '/unit', detail: t(TEXTS.noVoter) }]);
+    if (!voter.value) refuseFields(TEXTS.noVoter, [{ pointer: '/unit', detail: t(TEXTS.noVoter) }]);
   });
 
 function makeBody(number: number): Schema<'NewMandate'> {

@@ -55,7 +55,7 @@ async function submit(key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="name" :submit="submit" :button="name" novalidate problem-below>
+  <FormDialog v-slot="{ wrong }" :heading="name" :submit="submit" novalidate problem-below>
     <template v-if="act === 'announce'">
       <TextField
         v-model="source"

@@ -5,13 +5,12 @@ import { RouterLink } from 'vue-router';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
-import { rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 import { TEXTS } from './words.ts';
 
-const { community, poll } = usePlace();
+const { community, poll, isInGroup: mayEnter } = usePlace();
 const isRollFrozen = computed<boolean>(() => ['announced', 'open'].includes(poll.value?.state ?? ''));
 const hasVotingEnded = computed<boolean>(() => poll.value?.state === 'closed');
-const mayEnter = computed<boolean>(() => rolesIn(community.value).some((role) => ['chair', 'member'].includes(role)));
 const target = computed<string>(() => {
   const id = community.value?.community;
   return isRollFrozen.value ? linkTo('heirs', id, poll.value?.poll) : linkTo('roll', id);

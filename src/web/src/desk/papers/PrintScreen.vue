@@ -23,7 +23,8 @@ import { PRINT_TEXTS } from './print-words.ts';
 import { STATES, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const { params, asked, isTeller } = usePapers(community, poll);
+const path = { community, poll };
+const { asked, isTeller } = usePapers(community, poll);
 const canIssue = computed(() => ['announced', 'open'].includes(asked.value?.details.state ?? ''));
 
 const sheet = shallowRef<string>();
@@ -33,12 +34,12 @@ const { sending, problem, send } = useForm();
 
 const reprint = (number: number): Promise<void> =>
   send(async () => {
-    sheet.value = await readBallots(params.path, { number });
+    sheet.value = await readBallots(path, { number });
   });
 
 const loadPage = ({ q, cursor }: ListQuery) =>
   api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
-    params: { ...params, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
+    params: { path, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
   });
 </script>
 

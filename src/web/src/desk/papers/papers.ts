@@ -22,11 +22,9 @@ export async function readOverview(path: PollPath): Promise<PaperOverview> {
 }
 
 export function usePapers(community: string, poll: string) {
-  const params = { path: { community, poll } };
   const { hasRole, isChair } = useCommunity();
   return {
-    params,
-    asked: useQuery(() => readOverview(params.path)),
+    asked: useQuery(() => readOverview({ community, poll })),
     isTeller: computed(() => hasRole('teller')),
     isChair,
   };

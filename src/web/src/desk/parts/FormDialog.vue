@@ -13,8 +13,8 @@ const { submit } = defineProps<{
   icon?: IconNode | undefined;
   /** Explains the consequences, above the fields. */
   warning?: string;
-  /** The label of the submit button. */
-  button: string;
+  /** The label of the submit button, if it differs from the heading. */
+  button?: string;
   /** Replaces "Cancel" as the label of the button that closes the dialog. */
   closeLabel?: string | undefined;
   /** Styles the submit button as a destructive action. */
@@ -31,7 +31,7 @@ const { submit } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 defineSlots<{
-  default(props: { wrong: Form['wrong']; problem: Form['problem']['value']; sending: boolean }): unknown;
+  default(props: { wrong: Form['wrong']; problem: Form['problem']['value'] }): unknown;
   /** Extra content next to the buttons. */
   actions?(): unknown;
 }>();
@@ -50,11 +50,11 @@ const submitForm = (): Promise<void> =>
     <form :novalidate="novalidate" @submit.prevent.stop="submitForm">
       <FormProblem v-if="!problemBelow && !customProblem" :problem="problem" />
       <p v-if="warning" class="panel warn">{{ warning }}</p>
-      <slot :wrong="wrong" :problem="problem" :sending="sending" />
+      <slot :wrong="wrong" :problem="problem" />
       <FormProblem v-if="problemBelow" :problem="problem" />
       <div class="actions">
         <button type="submit" class="button" :class="danger ? 'danger' : 'main'" :disabled="sending || disabled">
-          {{ button }}
+          {{ button ?? heading }}
         </button>
         <button type="button" class="button" @click="$emit('close')">{{ closeLabel ?? t(DESK_TEXTS.cancel) }}</button>
         <slot name="actions" />

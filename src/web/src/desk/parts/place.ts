@@ -1,8 +1,7 @@
 /** Tells a part of a screen where it is. A screen is mounted anew when its community or poll changes. */
 import { computed } from 'vue';
 import { useRoute } from 'vue-router';
-import type { Role } from '../screen.ts';
-import { isInGroup, rolesIn, usePlace } from '../work.ts';
+import { usePlace } from '../work.ts';
 
 export interface PollPath {
   readonly community: string;
@@ -17,9 +16,7 @@ export function usePollPath(): PollPath {
 
 /** Returns the id in the URL of a community's screen, the user's roles there, and what its polls do with the roll. */
 export function useCommunity() {
-  const { community: overview } = usePlace();
-  const roles = computed(() => rolesIn(overview.value));
-  const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => roles.value.includes(role));
+  const { community: overview, roles, hasRole, isChair, isInGroup } = usePlace();
   const findPollIn = (...states: readonly string[]) =>
     overview.value?.polls.find(({ state }) => states.includes(state));
 
@@ -29,8 +26,8 @@ export function useCommunity() {
     roles,
     hasRole,
     findPollIn,
-    isChair: computed(() => hasRole('chair')),
-    isEditor: computed(() => isInGroup(overview.value)),
+    isChair,
+    isEditor: isInGroup,
     /** A poll whose roll is published and can still be corrected. */
     pollOnDisplay: computed(() => findPollIn('roll_published', 'nominating', 'candidates_published')),
   };

@@ -11,7 +11,6 @@ import { asRefused, useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { useCommunity } from '../parts/place.ts';
 import { readRulings } from '../rulings/rulings.ts';
 import TellerQuota from '../team/TellerQuota.vue';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -32,9 +31,8 @@ import { JOBS, TEXTS } from './words.ts';
 import './people.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const { poll: current } = usePlace();
+const { poll: current, isChair, isInGroup: isEditor } = usePlace();
 const hasEnded = computed(() => isCounted(current.value?.state));
-const { isChair, isEditor } = useCommunity();
 const mayAppoint = computed(() => isChair.value && !hasEnded.value);
 
 const staffQuery = useQuery(async () => {

@@ -48,7 +48,6 @@ async function startRunOff(key: Form['key']): Promise<void> {
       v-if="isOpen"
       :heading="t(RUN_OFF.begin)"
       :warning="t(RUN_OFF.note)"
-      :button="t(RUN_OFF.begin)"
       :submit="startRunOff"
       @close="isOpen = false"
     />

@@ -115,7 +115,6 @@ async function beginRevote(key: Form['key']): Promise<void> {
       v-if="openDialog === 'revote'"
       :heading="t(TIE.revote)"
       :warning="t(TIE.revoteNote)"
-      :button="t(TIE.revote)"
       :submit="beginRevote"
       @close="openDialog = undefined"
     />

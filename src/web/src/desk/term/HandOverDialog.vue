@@ -42,7 +42,6 @@ const handOver = (): Promise<unknown> =>
     v-else
     :heading="t(TEXTS.handOver)"
     :hint="t(TEXTS.handOverCheck)"
-    :button="t(TEXTS.handOver)"
     :submit="handOver"
     @close="$emit('close')"
     @done="$emit('done')"

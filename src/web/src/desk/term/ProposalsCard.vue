@@ -79,7 +79,6 @@ function finish(): void {
   <FormDialog
     v-if="decision"
     :heading="t(getButtonLabel(decision.proposal, decision.verb))"
-    :button="t(getButtonLabel(decision.proposal, decision.verb))"
     :submit="submit"
     @close="decision = undefined"
     @done="finish"

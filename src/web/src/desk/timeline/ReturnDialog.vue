@@ -41,7 +41,6 @@ async function submit(): Promise<void> {
   <FormDialog
     v-slot="{ wrong, problem }"
     :heading="t(isCancelling ? TEXTS.cancel : TEXTS.back)"
-    :button="t(isCancelling ? TEXTS.cancel : TEXTS.back)"
     danger
     :close-label="t(DESK_TEXTS.back)"
     :submit="submit"

@@ -8,10 +8,11 @@ import { computed, defineAsyncComponent } from 'vue';
 import { people } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { asRefused, useQuery, type Schema } from '../../base/query.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
+import { unlessRefused } from '../parts/unless-refused.ts';
 import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
 import { mayOpen } from '../screens.ts';
@@ -37,12 +38,8 @@ const { communityWork, poll } = defineProps<{ communityWork: Schema<'CommunityWo
 if (communityWork.polls.length > 1) choosePlace(communityWork.community, poll.poll);
 
 async function readVisibleStairs(): Promise<Schema<'OfStair'>[]> {
-  try {
-    return (await readTurnout(communityWork.community, poll.poll)).stairs;
-  } catch (reason) {
-    if (['participation_hidden', 'not_serving'].includes(asRefused(reason).code)) return [];
-    throw reason;
-  }
+  const request = readTurnout(communityWork.community, poll.poll);
+  return (await unlessRefused(request, 'participation_hidden', 'not_serving'))?.stairs ?? [];
 }
 
 const pollQuery = useQuery(async () => {

@@ -40,7 +40,6 @@ async function extend(): Promise<void> {
     v-slot="{ wrong }"
     :heading="t(TEXTS.extend)"
     :icon="CalendarPlus"
-    :button="t(TEXTS.extend)"
     problem-below
     :disabled="!isLater"
     :submit="extend"
