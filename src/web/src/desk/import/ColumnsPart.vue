@@ -8,6 +8,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import TableHead from '../parts/TableHead.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { IMPORT_ROUTE, type DraftImport } from './draft-import.ts';
@@ -86,13 +87,7 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
         >
           <h3 v-if="value.length > 1" lang="zh-CN">{{ sheet.name }}</h3>
           <table class="list">
-            <thead>
-              <tr>
-                <th scope="col">{{ t(TEXTS.column) }}</th>
-                <th scope="col">{{ t(TEXTS.samples) }}</th>
-                <th scope="col">{{ t(TEXTS.meaning) }}</th>
-              </tr>
-            </thead>
+            <TableHead :headings="[TEXTS.column, TEXTS.samples, TEXTS.meaning]" />
             <tbody>
               <tr v-for="column in nonEmpty(sheet.columns)" :key="column.letter" :class="{ chosen: !column.field }">
                 <th scope="row"><small>{{ column.letter }}</small> <span lang="zh-CN">{{ column.heading }}</span></th>

@@ -12,6 +12,7 @@ import { api } from '../client.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
 import { findToday } from '../local-time.ts';
+import TableHead from '../parts/TableHead.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
@@ -101,13 +102,10 @@ const verdict = computed(() => {
       :hint="absenteeCount > 0 ? t(countAbsentees(absenteeCount)) : undefined"
     >
       <table class="list">
-        <thead>
-          <tr>
-            <th scope="col">{{ t(TEXTS.member) }}</th>
-            <th scope="col" class="number">{{ t(TEXTS.meetingsHeld) }}</th>
-            <th scope="col" class="number">{{ t(TEXTS.meetingsMissed) }}</th>
-          </tr>
-        </thead>
+        <TableHead
+          :headings="[TEXTS.member, TEXTS.meetingsHeld, TEXTS.meetingsMissed]"
+          :numbers="[TEXTS.meetingsHeld, TEXTS.meetingsMissed]"
+        />
         <tbody>
           <tr v-for="member in membersWithMeetings" :key="member.id">
             <th scope="row">

@@ -10,6 +10,7 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { hasSignedBallots } from '../ballot-kind.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
+import TableHead from '../parts/TableHead.vue';
 
 const { community, poll, objection } = defineProps<{ community: string; poll: string; objection: number }>();
 type Ballot = Schema<'ObjectedBallot'>;
@@ -78,17 +79,7 @@ const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `$
       <h3>{{ voter.units.map((unit) => t(room(unit))).join(' · ') }} · <span lang="zh-CN">{{ voter.name }}</span></h3>
       <p v-if="ballots.length === 0">{{ t(TEXTS.none) }}</p>
       <table v-else class="list">
-        <thead>
-          <tr>
-            <th
-              v-for="column in [TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]"
-              :key="column.en"
-              scope="col"
-            >
-              {{ t(column) }}
-            </th>
-          </tr>
-        </thead>
+        <TableHead :headings="[TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]" />
         <tbody>
           <tr v-for="(ballot, index) in ballots" :key="index">
             <td>{{ t(moment(ballot.at)) }}</td>

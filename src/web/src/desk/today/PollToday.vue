@@ -12,6 +12,7 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
+import TableHead from '../parts/TableHead.vue';
 import { unlessRefused } from '../parts/unless-refused.ts';
 import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
@@ -106,12 +107,7 @@ const verdict = computed(() => {
         <p v-if="verdict"><b>{{ t(verdict.headline) }}</b></p>
         <template #beside>
           <table v-if="priorityStairwells.length > 0" class="first-stairs minor">
-            <thead>
-              <tr>
-                <th scope="col">{{ t(TEXTS.goHere) }}</th>
-                <th scope="col">{{ t(TEXTS.notVoted) }}</th>
-              </tr>
-            </thead>
+            <TableHead :headings="[TEXTS.goHere, TEXTS.notVoted]" />
             <tbody>
               <tr v-for="stair in priorityStairwells" :key="nameStair(stair).zh">
                 <th scope="row">{{ t(nameStair(stair)) }}</th>

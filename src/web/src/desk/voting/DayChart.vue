@@ -6,6 +6,7 @@ import { large } from '../../base/size.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { omitYear } from '../calendar.ts';
+import TableHead from '../parts/TableHead.vue';
 import { dayOfMonth, nameDay } from '../timeline/dates.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { forecastTotals, PACE_DAYS, type Day } from './days.ts';
@@ -122,13 +123,7 @@ function labelOf(day: number, index: number): Bilingual {
         <caption>
           {{ t(CHART.heading) }}
         </caption>
-        <thead>
-          <tr>
-            <th scope="col">{{ t(CHART.day) }}</th>
-            <th scope="col">{{ t(CHART.added) }}</th>
-            <th scope="col">{{ t(CHART.total) }}</th>
-          </tr>
-        </thead>
+        <TableHead :headings="[CHART.day, CHART.added, CHART.total]" />
         <tbody>
           <tr v-for="{ day, total, added } in daysSoFar" :key="day">
             <th scope="row">{{ t(nameDay(day)) }}</th>
