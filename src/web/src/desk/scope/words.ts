@@ -46,8 +46,6 @@ export const TEXTS = {
     bilingual(`${people(own.people).zh} · ${area(own.area).zh}`, `${people(own.people).en} · ${area(own.area).en}`),
   named: (scope: readonly Part[]): Bilingual =>
     bilingual(`表决范围：${extentSaid(scope).zh}`, `Who decides: ${extentSaid(scope).en}`),
-  only: (scope: readonly Part[]): Bilingual =>
-    bilingual(`（限${extentSaid(scope).zh}业主）`, ` (only ${extentSaid(scope).en})`),
 
   shares: bilingual('各户预计分摊', 'Each flat’s estimated share'),
   table: bilingual('分摊表', 'Cost shares'),
