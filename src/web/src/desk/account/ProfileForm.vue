@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The form for changing the user's own name and phone number. */
 import { computed, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, type Versioned } from '../client.ts';
 import SmsCodeField from '../entry/SmsCodeField.vue';
 import { learnWhoIAm, session } from '../session.ts';
@@ -24,25 +24,23 @@ const oldCode = ref('');
 const newCode = ref('');
 const asksForCodes = computed(() => needsCode && ![profile.value.phone, ''].includes(phone.value.trim()));
 
-const { sending, problem, wrong, send } = useForm();
-const save = (): Promise<void> =>
-  send(async () => {
-    const number = phone.value.trim();
-    const codes = asksForCodes.value ? { code: oldCode.value, new_phone_code: newCode.value } : {};
-    const body = { name: name.value, ...(number && { phone: number }), ...codes };
-    // Reload on failure too, so that a retry after an edit conflict uses the latest version.
-    const saved = await api
-      .PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body })
-      .finally(reload);
+const [save, { sending, problem, wrong }] = useAction(async () => {
+  const number = phone.value.trim();
+  const codes = asksForCodes.value ? { code: oldCode.value, new_phone_code: newCode.value } : {};
+  const body = { name: name.value, ...(number && { phone: number }), ...codes };
+  // Reload on failure too, so that a retry after an edit conflict uses the latest version.
+  const saved = await api
+    .PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body })
+    .finally(reload);
 
-    name.value = saved.name;
-    phone.value = saved.phone ?? '';
-    oldCode.value = '';
-    newCode.value = '';
+  name.value = saved.name;
+  phone.value = saved.phone ?? '';
+  oldCode.value = '';
+  newCode.value = '';
 
-    await learnWhoIAm();
-    tell(TEXTS.saved);
-  });
+  await learnWhoIAm();
+  tell(TEXTS.saved);
+});
 
 const TEXTS = {
   heading: bilingual('姓名和手机号', 'Name and phone'),

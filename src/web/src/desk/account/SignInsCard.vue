@@ -2,11 +2,11 @@
 /** Shows the number of active sessions above the slot, and the sign-in history below it. */
 import { MonitorSmartphone } from 'lucide';
 import { computed } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
@@ -16,13 +16,11 @@ const { otherSessions, reload } = defineProps<{ otherSessions: number; reload: (
 const loadPage = (cursor: string | undefined) =>
   api.GET('/api/v1/me/sign-ins', { params: { query: { limit: 10, ...(cursor && { cursor }) } } });
 
-const { sending, problem, send } = useForm();
-const endOtherSessions = (): Promise<void> =>
-  send(async () => {
-    await api.DELETE('/api/v1/me/other-sessions');
-    await reload();
-    tell(TEXTS.ended);
-  });
+const [endOtherSessions, { sending, problem }] = useAction(async () => {
+  await api.DELETE('/api/v1/me/other-sessions');
+  await reload();
+  tell(TEXTS.ended);
+});
 
 const sessionSummary = computed(() =>
   otherSessions > 0

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Creates an API token and shows it once. */
 import { reactive, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { DAY } from '../local-time.ts';
 import CopyButton from '../parts/CopyButton.vue';
@@ -37,23 +37,21 @@ const token = ref('');
 // The expiry is counted from a fixed time, so that a retry sends the same request.
 const openedAt = serviceNow();
 
-const { sending, problem, wrong, key, send } = useForm();
-const create = (): Promise<void> =>
-  send(async () => {
-    const scopes = SCOPES[access.value];
-    const settings = {
-      name: name.value,
-      read_only: access.value === 'readOnly',
-      ...(scopes && { scopes }),
-      ...(lifetime.value !== 'unlimited' && {
-        expires_at: new Date(openedAt + LIFETIME_DAYS[lifetime.value] * DAY).toISOString(),
-      }),
-    };
-    const body = { ...settings, password: credentials.password, ...(factor !== 'none' && { code: credentials.code }) };
+const [create, { sending, problem, wrong, key }] = useAction(async () => {
+  const scopes = SCOPES[access.value];
+  const settings = {
+    name: name.value,
+    read_only: access.value === 'readOnly',
+    ...(scopes && { scopes }),
+    ...(lifetime.value !== 'unlimited' && {
+      expires_at: new Date(openedAt + LIFETIME_DAYS[lifetime.value] * DAY).toISOString(),
+    }),
+  };
+  const body = { ...settings, password: credentials.password, ...(factor !== 'none' && { code: credentials.code }) };
 
-    token.value = (await api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body })).token;
-    emit('made');
-  });
+  token.value = (await api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body })).token;
+  emit('made');
+});
 
 const TEXTS = {
   heading: bilingual('生成程序令牌', 'Create an API token'),

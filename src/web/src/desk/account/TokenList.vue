@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Lists the active API tokens of the user or of all users, each with a revoke button. */
 import { ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import type { RowOf } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { tell } from '../told.ts';
@@ -19,13 +19,11 @@ const loadPage = (cursor: string | undefined) => api.GET(path, { params: { query
 const revokedCount = ref(0);
 /** The token whose button was pressed once. Revoking cannot be undone, so it takes a second press. */
 const tokenToConfirm = ref('');
-const { sending, problem, send } = useForm();
-const revoke = ({ id }: Token): Promise<void> =>
-  send(async () => {
-    await api.DELETE('/api/v1/tokens/{token}', { params: { path: { token: id } } });
-    revokedCount.value += 1;
-    tell(TEXTS.revoked);
-  });
+const [revoke, { sending, problem }] = useAction(async ({ id }: Token) => {
+  await api.DELETE('/api/v1/tokens/{token}', { params: { path: { token: id } } });
+  revokedCount.value += 1;
+  tell(TEXTS.revoked);
+});
 const describeUse = ({ used_at: usedAt }: Token): Bilingual =>
   usedAt ? labelled(TEXTS.used, moment(usedAt)) : TEXTS.unused;
 const describeExpiry = ({ expires_at: expiresAt }: Token): Bilingual =>

@@ -2,9 +2,9 @@
 /** All registrations (全部登记), to search and export. */
 import { computed } from 'vue';
 import { groupedSerial, room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { TEXTS as CHECK_TEXTS } from '../checks/words.ts';
 import { saveSheet } from '../file.ts';
@@ -22,9 +22,9 @@ const { isEditor, pollOnDisplay } = useCommunity();
 /** Opens the correction form, because the registration form would enrol this computer as the owner's phone. */
 const formLink = computed(() => pollOnDisplay.value && `/p/${pollOnDisplay.value.poll}#/claims/correct`);
 
-const { sending, problem, send } = useForm();
-const saveChecks = (): Promise<void> =>
-  send(() => saveSheet(`/api/v1/communities/${community}/identity-checks`, t(CHECK_TEXTS.list)));
+const [saveChecks, { sending, problem }] = useAction(() =>
+  saveSheet(`/api/v1/communities/${community}/identity-checks`, t(CHECK_TEXTS.list)),
+);
 </script>
 
 <template>

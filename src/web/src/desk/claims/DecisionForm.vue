@@ -4,12 +4,12 @@
  * reply to the owner is prefilled and can be edited.
  */
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { useDraft } from '../draft.ts';
 import { useKeys } from '../keys.ts';
 import KeyHint from '../parts/KeyHint.vue';
@@ -132,25 +132,23 @@ const consequences = computed(() => {
 });
 
 const confirmed = ref<Schema<'UnusualValue'>[]>([]);
-const { sending, problem, wrong, key, send } = useForm();
-const decide = (): Promise<void> =>
-  send(async () => {
-    const reply = fields.answer.trim() ? { answer: fields.answer } : {};
-    const body = isRejecting.value
-      ? { reason: fields.value, ...reply }
-      : {
-          ...(details.base !== undefined && { base: details.base }),
-          becomes: fields.value,
-          ...reply,
-          ...confirmation(fields, idNumber.value),
-          ...(confirmed.value.length > 0 && { confirm: confirmed.value }),
-        };
-    // The user's input stays, so that she can send it again after seeing what changed.
-    if (!(await sendDecision(community, { value: details, version }, body, key))) return emit('stale');
+const [decide, { sending, problem, wrong, key }] = useAction(async () => {
+  const reply = fields.answer.trim() ? { answer: fields.answer } : {};
+  const body = isRejecting.value
+    ? { reason: fields.value, ...reply }
+    : {
+        ...(details.base !== undefined && { base: details.base }),
+        becomes: fields.value,
+        ...reply,
+        ...confirmation(fields, idNumber.value),
+        ...(confirmed.value.length > 0 && { confirm: confirmed.value }),
+      };
+  // The user's input stays, so that she can send it again after seeing what changed.
+  if (!(await sendDecision(community, { value: details, version }, body, key))) return emit('stale');
 
-    emit('decided', isRejecting.value ? 'rejected' : findOutcomeOfApproval(details));
-    clear();
-  });
+  emit('decided', isRejecting.value ? 'rejected' : findOutcomeOfApproval(details));
+  clear();
+});
 </script>
 
 <template>

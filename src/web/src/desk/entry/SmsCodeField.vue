@@ -3,9 +3,9 @@
 import { computed, onMounted, shallowRef } from 'vue';
 import { nextStep } from '../../base/api.ts';
 import CodeField from '../../base/CodeField.vue';
-import { useForm } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 
 const { request, atOnce = false } = defineProps<{
   label: string;
@@ -18,11 +18,9 @@ const { request, atOnce = false } = defineProps<{
 const code = defineModel<string>({ required: true });
 
 const sent = shallowRef<Schema<'StaffCodeSent'>>();
-const { sending, problem, send } = useForm();
-const requestCode = (): Promise<void> =>
-  send(async () => {
-    sent.value = await request();
-  });
+const [requestCode, { sending, problem }] = useAction(async () => {
+  sent.value = await request();
+});
 onMounted(() => atOnce && void requestCode());
 
 const sentTo = computed(() => {

@@ -3,9 +3,9 @@
 import { Paperclip, Upload } from 'lucide';
 import { ref } from 'vue';
 import { takeFiles } from '../../base/chosen-files.ts';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FolderPart from '../parts/FolderPart.vue';
@@ -25,10 +25,9 @@ const { community, poll, folder } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll, folder };
 const isOpen = ref(false);
-const { sending, problem, send } = useForm();
-
-const upload = (event: Event): Promise<void> =>
-  send(() => uploadDocuments(path, takeFiles(event)).finally(() => emit('changed')));
+const [upload, { sending, problem }] = useAction((event: Event) =>
+  uploadDocuments(path, takeFiles(event)).finally(() => emit('changed')),
+);
 </script>
 
 <template>

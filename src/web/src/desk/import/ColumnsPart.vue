@@ -2,11 +2,11 @@
 /** Maps the file's columns to roll fields, with sample cells. It opens automatically if a column is not recognised. */
 import { Columns3 } from 'lucide';
 import { computed, reactive, ref, watch } from 'vue';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import TableHead from '../parts/TableHead.vue';
 import { tell } from '../told.ts';
@@ -47,22 +47,20 @@ const used = computed(() => {
   return columns && t(bilingual(`用了 ${columns.length} 列`, `${columns.length} used`));
 });
 
-const { sending, problem, send } = useForm();
-const save = (): Promise<void> =>
-  send(async () => {
-    const savedMapping = draft.query.value?.upload.preview?.columns ?? {};
-    const columns: Record<string, string> = { ...savedMapping };
-    for (const column of sheets.value?.flatMap((sheet) => nonEmpty(sheet.columns)) ?? []) {
-      const field = mapping[nameOf(column)] || 'ignored';
-      if (field !== column.field) columns[nameOf(column)] = field;
-    }
+const [save, { sending, problem }] = useAction(async () => {
+  const savedMapping = draft.query.value?.upload.preview?.columns ?? {};
+  const columns: Record<string, string> = { ...savedMapping };
+  for (const column of sheets.value?.flatMap((sheet) => nonEmpty(sheet.columns)) ?? []) {
+    const field = mapping[nameOf(column)] || 'ignored';
+    if (field !== column.field) columns[nameOf(column)] = field;
+  }
 
-    await draft.change((params) => api.PUT(`${IMPORT_ROUTE}/columns`, { params, body: { columns } }));
+  await draft.change((params) => api.PUT(`${IMPORT_ROUTE}/columns`, { params, body: { columns } }));
 
-    await sheets.again();
-    open.value = false;
-    tell(TEXTS.columnsSaved);
-  });
+  await sheets.again();
+  open.value = false;
+  tell(TEXTS.columnsSaved);
+});
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
 </script>
 

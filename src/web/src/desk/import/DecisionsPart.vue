@@ -2,11 +2,11 @@
 /** Lists the decisions made about the file, newest first. Each can be undone entirely or for a single row. */
 import { ListChecks } from 'lucide';
 import { nextTick, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import type { RowOf, Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { quiet } from '../told.ts';
@@ -20,7 +20,6 @@ const { draft, mayDecide } = defineProps<{ draft: DraftImport; mayDecide: boolea
 const { path } = draft;
 const open = ref(false);
 const expandedId = ref('');
-const { sending, problem, send } = useForm();
 
 const page = (of?: string) => (cursor: string | undefined) =>
   api.GET(`${IMPORT_ROUTE}/decisions`, {
@@ -29,11 +28,10 @@ const page = (of?: string) => (cursor: string | undefined) =>
       query: { names: true, ...(of !== undefined && { of }), ...(cursor !== undefined && { cursor }) },
     },
   });
-const undo = (decision: string): Promise<void> =>
-  send(async () => {
-    await draft.undo(decision);
-    quiet();
-  });
+const [undo, { sending, problem }] = useAction(async (decision: string) => {
+  await draft.undo(decision);
+  quiet();
+});
 
 function describeAction({ action, column, code }: Schema<'ActionMade'>): Bilingual {
   if (action === 'leave_out') return TEXTS.leftOut;

@@ -2,10 +2,10 @@
 /** Explains how the file was read: assumptions, skipped rows, and answers reused from earlier imports. */
 import { computed } from 'vue';
 import { count } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { HIDDEN_NUMBER } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
@@ -47,12 +47,10 @@ const meaningOf = ({ word, meaning }: Schema<'RollWord'>): Bilingual =>
         `Earlier answer: “${word}” means “${meaning || 'sold'}”.`,
       );
 
-const { sending, problem, send } = useForm();
-const forget = (word: string): Promise<void> =>
-  send(async () => {
-    await api.DELETE('/api/v1/communities/{community}/roll/words/{word}', { params: { path: { community, word } } });
-    await Promise.all([words.again(), draft.query.again()]);
-  });
+const [forget, { sending, problem }] = useAction(async (word: string) => {
+  await api.DELETE('/api/v1/communities/{community}/roll/words/{word}', { params: { path: { community, word } } });
+  await Promise.all([words.again(), draft.query.again()]);
+});
 </script>
 
 <template>

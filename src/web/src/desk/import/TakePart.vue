@@ -2,13 +2,13 @@
 /** Shows how the file would change the roll, and asks what to do with flats that are not in the file. */
 import { computed, ref } from 'vue';
 import { area, count, room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, readAll } from '../client.ts';
 import EffectsNote from '../parts/EffectsNote.vue';
 import { useCommunity } from '../parts/place.ts';
@@ -71,32 +71,30 @@ const KINDS: readonly (readonly [Kind, Bilingual])[] = [
 const expandedKind = ref<Kind | ''>('');
 const { pollOnDisplay } = useCommunity();
 
-const { sending, problem, wrong, send } = useForm();
 /** Whether the user tried to continue without choosing what happens to the missing flats. */
 const unanswered = ref(false);
 
-const applyImport = (): Promise<void> =>
-  send(async () => {
-    const { base, removed = 0 } = changes.value ?? {};
-    unanswered.value = removed > 0 && missingFlatsChoice.value === '';
-    if (unanswered.value) return;
+const [applyImport, { sending, problem, wrong }] = useAction(async () => {
+  const { base, removed = 0 } = changes.value ?? {};
+  unanswered.value = removed > 0 && missingFlatsChoice.value === '';
+  if (unanswered.value) return;
 
-    const body = {
-      ...(base !== undefined && { over: base }),
-      keep_others: missingFlatsChoice.value === 'keep',
-      most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
-      overwrite: overwritten.value.map(({ unit }) => unit),
-    };
+  const body = {
+    ...(base !== undefined && { over: base }),
+    keep_others: missingFlatsChoice.value === 'keep',
+    most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
+    overwrite: overwritten.value.map(({ unit }) => unit),
+  };
 
-    try {
-      const result = await draft.change((params) => api.POST(`${IMPORT_ROUTE}/take`, { params, body }));
-      done(result.version);
-    } catch (reason) {
-      // The roll may have changed since the user read it, so reload the figures.
-      await changes.again();
-      throw reason;
-    }
-  });
+  try {
+    const result = await draft.change((params) => api.POST(`${IMPORT_ROUTE}/take`, { params, body }));
+    done(result.version);
+  } catch (reason) {
+    // The roll may have changed since the user read it, so reload the figures.
+    await changes.again();
+    throw reason;
+  }
+});
 
 const describeRemoved = (diff: Schema<'ImportChanges'>) =>
   bilingual(

@@ -2,10 +2,10 @@
 /** The form for editing a poll's questions. It restores any unsaved draft. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, type Versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import StaleNote from '../parts/StaleNote.vue';
@@ -26,7 +26,6 @@ const itemsLink = linkTo('items', own.value.community, own.value.id);
 
 const initialText = textOf(own.value);
 const { draft, theirs, save, take } = usePollEdition('items', own, textOf);
-const { sending, problem, wrong, send } = useForm();
 
 /** Describes the seats that were announced when nominations opened, if the user has changed them. */
 const promisedSeats = computed(() => {
@@ -46,15 +45,14 @@ async function leave(): Promise<void> {
   await router.push(itemsLink);
 }
 
-const saveChanges = (): Promise<void> =>
-  send(async () => {
-    const body = bodyOf(draft.fields);
-    await save((params) => api.PUT('/api/v1/communities/{community}/polls/{poll}', { params, body }));
+const [saveChanges, { sending, problem, wrong }] = useAction(async () => {
+  const body = bodyOf(draft.fields);
+  await save((params) => api.PUT('/api/v1/communities/{community}/polls/{poll}', { params, body }));
 
-    await loadWork();
-    await leave();
-    tell(TEXTS.saved);
-  });
+  await loadWork();
+  await leave();
+  tell(TEXTS.saved);
+});
 </script>
 
 <template>

@@ -5,12 +5,12 @@ import { useRouter } from 'vue-router';
 import { Refused } from '../../base/api.ts';
 import type { Convener } from '../../base/conveners.ts';
 import { moment } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { takeFollowUp } from '../issues/follow-up.ts';
@@ -108,7 +108,6 @@ const draft = useDraft<NewPollDraft>(`poll/new/${community}`, {
 const needsContact = computed(() => history.value?.handover?.contact === undefined);
 const isTemplateListOpen = ref(false);
 const template = computed(() => TEMPLATES[draft.fields.template]);
-const { sending, problem, wrong, key, send } = useForm();
 watch([template, () => draft.fields.begun], () => window.scrollTo(0, 0));
 
 function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'): NumberedTitle {
@@ -168,37 +167,35 @@ function addTemplateQuestion({ name, subject, companyDecision, wording, needs }:
   isTemplateListOpen.value = false;
 }
 
-const create = (text: PollText): Promise<void> =>
-  send(async () => {
-    if (needsContact.value && !isPhone(draft.fields.helper.phone))
-      throw new Refused('fields', t(TEXTS.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: t(TEXTS.phoneHint) }]);
-    if (needsContact.value) checkMobile(draft.fields.helper.phone);
+const [create, { sending, problem, wrong, key }] = useAction(async (text: PollText) => {
+  if (needsContact.value && !isPhone(draft.fields.helper.phone))
+    throw new Refused('fields', t(TEXTS.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: t(TEXTS.phoneHint) }]);
+  if (needsContact.value) checkMobile(draft.fields.helper.phone);
 
-    const body = {
-      ...bodyOf(text),
-      ...limitToReachableMethod(),
-      title_number: draft.fields.titleNumber,
-      ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
-    };
-    const poll = history.value?.last;
-    const header = key(body);
-    const created = await (poll
-      ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', {
-          params: { path: { community, poll }, header },
-          body,
-        })
-      : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }));
+  const body = {
+    ...bodyOf(text),
+    ...limitToReachableMethod(),
+    title_number: draft.fields.titleNumber,
+    ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
+  };
+  const poll = history.value?.last;
+  const header = key(body);
+  const created = await (poll
+    ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', {
+        params: { path: { community, poll }, header },
+        body,
+      })
+    : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }));
 
-    // Ignore a failure here, because the poll already exists and its screen will ask for the missing contact.
-    if (needsContact.value)
-      await saveHelper({ community, poll: created.id }, draft.fields.helper).catch(() => undefined);
-    draft.clear();
-    await followUp?.link(created.id);
+  // Ignore a failure here, because the poll already exists and its screen will ask for the missing contact.
+  if (needsContact.value) await saveHelper({ community, poll: created.id }, draft.fields.helper).catch(() => undefined);
+  draft.clear();
+  await followUp?.link(created.id);
 
-    await loadWork();
-    await router.replace(linkTo('items', community, created.id));
-    tell(TEXTS.created);
-  });
+  await loadWork();
+  await router.replace(linkTo('items', community, created.id));
+  tell(TEXTS.created);
+});
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Says how owners will vote, and lets staff change that in a draft. */
 import { computed } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, type Versioned } from '../client.ts';
 import { loadWork } from '../work.ts';
 import { expectsSignedBallots, type VotingMethod } from './place-method.ts';
@@ -15,7 +15,6 @@ import { explainMethod, METHOD } from './voting-method.ts';
 
 const { poll, mayEdit } = defineProps<{ poll: Versioned<Schema<'Poll'>>; mayEdit: boolean }>();
 const emit = defineEmits<{ changed: [] }>();
-const { sending, problem, send } = useForm();
 
 const isPaperOnly = computed(() => poll.value.paper_only === true);
 const isSigned = computed(() => poll.value.ballot === 'signed');
@@ -37,17 +36,16 @@ const alternatives = computed(() => {
   return offered;
 });
 
-const switchTo = (method: VotingMethod): Promise<void> =>
-  send(async () => {
-    const path = { community: poll.value.community, poll: poll.value.id };
-    await api.PUT('/api/v1/communities/{community}/polls/{poll}', {
-      params: { path, header: { 'If-Match': poll.version } },
-      body: { ...bodyOf(textOf(poll.value)), ...method },
-    });
-
-    emit('changed');
-    await loadWork();
+const [switchTo, { sending, problem }] = useAction(async (method: VotingMethod) => {
+  const path = { community: poll.value.community, poll: poll.value.id };
+  await api.PUT('/api/v1/communities/{community}/polls/{poll}', {
+    params: { path, header: { 'If-Match': poll.version } },
+    body: { ...bodyOf(textOf(poll.value)), ...method },
   });
+
+  emit('changed');
+  await loadWork();
+});
 </script>
 
 <template>

@@ -4,11 +4,11 @@ import { Eye } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { overlap } from '../../base/extent.ts';
-import { useForm } from '../../base/form.ts';
 import { isShared } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { findGaps } from '../next-vote/leftovers.ts';
@@ -38,15 +38,12 @@ const overlappingVotes = computed(() =>
 );
 
 const isRemoving = ref(false);
-const { sending, problem, key, send } = useForm();
-
-const publish = (): Promise<void> =>
-  send(async () => {
-    await api.POST('/api/v1/communities/{community}/lists/{list}/publish', { params: { path }, headers: key(path) });
-    await onChanged();
-    tell(TEXTS.listPublished);
-    window.scrollTo(0, 0);
-  });
+const [publish, { sending, problem, key }] = useAction(async () => {
+  await api.POST('/api/v1/communities/{community}/lists/{list}/publish', { params: { path }, headers: key(path) });
+  await onChanged();
+  tell(TEXTS.listPublished);
+  window.scrollTo(0, 0);
+});
 
 async function remove(): Promise<void> {
   await api.DELETE('/api/v1/communities/{community}/lists/{list}', { params: { path } });

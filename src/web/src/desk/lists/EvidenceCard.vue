@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** The evidence files of a list that has ended. */
 import { computed } from 'vue';
-import { useForm } from '../../base/form.ts';
 import { toQueryString } from '../../base/query.ts';
 import { describeProvedFrom, TEXTS as PUBLIC } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { saveDownload } from '../file.ts';
 import { listFileUrl, type ListPath, type NamedList } from './list.ts';
 import { TEXTS } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const evidenceStartNote = computed(() => describeProvedFrom(list));
-const { sending, problem, send } = useForm();
-const saveFullEvidence = (): Promise<void> =>
-  send(() => saveDownload(listFileUrl(path, 'evidence.zip'), `${list.title} ${t(TEXTS.evidenceFile)}.zip`));
+const [saveFullEvidence, { sending, problem }] = useAction(() =>
+  saveDownload(listFileUrl(path, 'evidence.zip'), `${list.title} ${t(TEXTS.evidenceFile)}.zip`),
+);
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Enters paper forms one after another, each with its scan. */
 import { computed, nextTick, onBeforeUnmount, reactive, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
-import { randomKey, useForm } from '../../base/form.ts';
+import { randomKey } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import SelectField from '../../base/parts/SelectField.vue';
@@ -12,6 +12,7 @@ import { toOptions } from '../../community/lists/answers.ts';
 import QuestionField from '../../community/lists/QuestionField.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
+import { useAction } from '../action.ts';
 import { api, fileBody } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
@@ -138,47 +139,45 @@ function clearForm(keptValues: Partial<typeof fields> = {}): void {
 
 const statusMessages = shallowRef<readonly Bilingual[]>([]);
 const isSuperseded = ref(false);
-const { sending, problem, wrong, send } = useForm();
-const submitForm = (): Promise<void> =>
-  send(async () => {
-    if (!matches.value) await searchFlat();
-    const file = scanInput.value?.files?.[0];
-    const signer = household.value;
-    const agent = fields.agent.trim();
-    if (!file || !signer) return;
+const [submitForm, { sending, problem, wrong }] = useAction(async () => {
+  if (!matches.value) await searchFlat();
+  const file = scanInput.value?.files?.[0];
+  const signer = household.value;
+  const agent = fields.agent.trim();
+  if (!file || !signer) return;
 
-    statusMessages.value = [];
-    const evidence = {
-      way: agent ? ('mandate' as const) : ('paper' as const),
-      scan: await uploadScan(file),
-      ...(agent && { agent }),
-      at: findSigningTime(day.value, list),
-    };
-    const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
-    const { counts: isCounted, told: isOwnerNotified } = await api.POST(
-      '/api/v1/communities/{community}/lists/{list}/lines',
-      { params: { path }, body },
-    );
+  statusMessages.value = [];
+  const evidence = {
+    way: agent ? ('mandate' as const) : ('paper' as const),
+    scan: await uploadScan(file),
+    ...(agent && { agent }),
+    at: findSigningTime(day.value, list),
+  };
+  const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
+  const { counts: isCounted, told: isOwnerNotified } = await api.POST(
+    '/api/v1/communities/{community}/lists/{list}/lines',
+    { params: { path }, body },
+  );
 
-    const summary = fields.withdraws ? t(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
-    const flat = formatUnits(signer.units);
-    isSuperseded.value = !isCounted;
-    statusMessages.value = [
-      isCounted ? TEXTS.paperEntered(flat, summary) : TEXTS.paperSuperseded(flat),
-      ...(fields.corrects ? [TEXTS.paperCorrected] : []),
-      ...(isOwnerNotified ? [TEXTS.ownerNotified] : []),
-    ];
+  const summary = fields.withdraws ? t(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
+  const flat = formatUnits(signer.units);
+  isSuperseded.value = !isCounted;
+  statusMessages.value = [
+    isCounted ? TEXTS.paperEntered(flat, summary) : TEXTS.paperSuperseded(flat),
+    ...(fields.corrects ? [TEXTS.paperCorrected] : []),
+    ...(isOwnerNotified ? [TEXTS.ownerNotified] : []),
+  ];
 
-    // If a later response overrides this form, keep its values: the user can tick one box and resend it as a
-    // correction.
-    if (isCounted) clearForm();
-    else fields.line = randomKey();
-    emit('entered');
+  // If a later response overrides this form, keep its values: the user can tick one box and resend it as a
+  // correction.
+  if (isCounted) clearForm();
+  else fields.line = randomKey();
+  emit('entered');
 
-    await nextTick();
-    form.value?.querySelector('input')?.focus();
-    form.value?.querySelector('[role=status]')?.scrollIntoView({ block: 'center' });
-  });
+  await nextTick();
+  form.value?.querySelector('input')?.focus();
+  form.value?.querySelector('[role=status]')?.scrollIntoView({ block: 'center' });
+});
 
 watch(
   () => fields.flat,

@@ -3,10 +3,10 @@
  * Shows every response to a list, with its evidence. Loading them writes an audit entry, so they are shown only on
  * request.
  */
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { saveScan } from '../file.ts';
 import ListTable from '../parts/ListTable.vue';
@@ -20,9 +20,9 @@ const responsesQuery = useQuery(() =>
   api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } }),
 );
 
-const { sending, problem, send } = useForm();
-const save = (scan: string, name: string): Promise<void> =>
-  send(() => saveScan(listFileUrl(path, `scans/${scan}`), name));
+const [save, { sending, problem }] = useAction((scan: string, name: string) =>
+  saveScan(listFileUrl(path, `scans/${scan}`), name),
+);
 </script>
 
 <template>

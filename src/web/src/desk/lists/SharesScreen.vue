@@ -3,13 +3,13 @@
 import { Coins } from 'lucide';
 import { computed, ref } from 'vue';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import { money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Answer } from '../../base/query.ts';
 import { shares } from '../../base/shares.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
@@ -62,25 +62,23 @@ function setFloorWeight(floor: number, { valueAsNumber: typedWeight }: HTMLInput
     if (flat.floor === floor) flat.typedWeight = Number.isNaN(typedWeight) ? '' : typedWeight;
 }
 
-const { sending, problem, wrong, key, send } = useForm();
-const save = (): Promise<void> =>
-  send(async () => {
-    const body = {
-      amount: amount.value ?? 0,
-      payers: flats.value
-        .filter((flat) => toWeight(flat) > 0)
-        .map((flat) => ({ unit: flat.unit, weight: toWeight(flat) })),
-    };
-    await api.POST('/api/v1/communities/{community}/lists/{list}/shares', {
-      params: { path },
-      headers: key(body),
-      body,
-    });
-
-    await sharesQuery.again();
-    tell(TEXTS.sharesSaved);
-    window.scrollTo(0, 0);
+const [save, { sending, problem, wrong, key }] = useAction(async () => {
+  const body = {
+    amount: amount.value ?? 0,
+    payers: flats.value
+      .filter((flat) => toWeight(flat) > 0)
+      .map((flat) => ({ unit: flat.unit, weight: toWeight(flat) })),
+  };
+  await api.POST('/api/v1/communities/{community}/lists/{list}/shares', {
+    params: { path },
+    headers: key(body),
+    body,
   });
+
+  await sharesQuery.again();
+  tell(TEXTS.sharesSaved);
+  window.scrollTo(0, 0);
+});
 </script>
 
 <template>

@@ -2,11 +2,11 @@
 /** The form for a meeting's attendance, discussion and votes. The outcomes update as the user ticks boxes. */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import LawCitation from '../parts/LawCitation.vue';
@@ -95,31 +95,29 @@ const itemsWithoutVote = computed(() =>
 // The text starts empty: an agenda item only names a topic, such as a leak, and does not say what was decided.
 const addVote = (item: string): void => void fields.resolutions.push({ item, text: '', answers: {} });
 
-const { sending, problem, wrong, send } = useForm();
-const save = (): Promise<void> =>
-  send(async () => {
-    const resolutions = fields.resolutions.map((vote) => ({
-      text: vote.text,
-      agreed: listVoters(vote, 'agreed'),
-      opposed: listVoters(vote, 'opposed'),
-      owners_matter: isForOwners(vote),
-    }));
-    const body = {
-      present: toIds(presentMembers.value),
-      guests: fields.guests,
-      discussion: fields.discussion,
-      resolutions,
-    };
+const [save, { sending, problem, wrong }] = useAction(async () => {
+  const resolutions = fields.resolutions.map((vote) => ({
+    text: vote.text,
+    agreed: listVoters(vote, 'agreed'),
+    opposed: listVoters(vote, 'opposed'),
+    owners_matter: isForOwners(vote),
+  }));
+  const body = {
+    present: toIds(presentMembers.value),
+    guests: fields.guests,
+    discussion: fields.discussion,
+    resolutions,
+  };
 
-    await api.PUT('/api/v1/communities/{community}/meetings/{meeting}/minutes', {
-      params: toUpdateParams(community, meeting),
-      body,
-    });
-
-    clear();
-    await router.replace(meetingLink);
-    await loadWork();
+  await api.PUT('/api/v1/communities/{community}/meetings/{meeting}/minutes', {
+    params: toUpdateParams(community, meeting),
+    body,
   });
+
+  clear();
+  await router.replace(meetingLink);
+  await loadWork();
+});
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Uploads pictures or a PDF of the signed minutes. */
 import { takeFiles } from '../../base/chosen-files.ts';
-import { useForm } from '../../base/form.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { SCANS } from '../documents.ts';
 import { uploadScans } from './requests.ts';
 import { TEXTS } from './words.ts';
@@ -11,10 +11,9 @@ const { path, refresh } = defineProps<{
   path: { community: string; meeting: string };
   refresh: () => Promise<unknown>;
 }>();
-const { sending, problem, send } = useForm();
-
-const upload = (event: Event): Promise<void> =>
-  send(() => uploadScans(path, takeFiles(event)).finally(() => void refresh()));
+const [upload, { sending, problem }] = useAction((event: Event) =>
+  uploadScans(path, takeFiles(event)).finally(() => void refresh()),
+);
 </script>
 
 <template>

@@ -5,8 +5,8 @@
  */
 import { useRouter } from 'vue-router';
 import { Refused } from '../../base/api.ts';
-import { useForm } from '../../base/form.ts';
 import { chineseOnly, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import { readPoll } from '../polls.ts';
@@ -25,7 +25,6 @@ const { write, poll } = defineProps<{
 }>();
 const router = useRouter();
 const { community: communityWork, isInGroup: mayPost } = usePlace();
-const { sending, problem, send } = useForm();
 
 async function addPoll(community: string, news: News): Promise<object> {
   if (!poll) return news;
@@ -34,15 +33,14 @@ async function addPoll(community: string, news: News): Promise<object> {
   return { ...news, text: chineseOnly(`现将《${title}》的有关情况公告如下：\n${news.text}`), signer: convener };
 }
 
-const openEntry = (): Promise<void> =>
-  send(async () => {
-    const community = communityWork.value?.community ?? '';
-    const news = await write();
-    if (!news) throw new Refused('nothing_to_post', t(TEXTS.nothing), 409);
+const [openEntry, { sending, problem }] = useAction(async () => {
+  const community = communityWork.value?.community ?? '';
+  const news = await write();
+  if (!news) throw new Refused('nothing_to_post', t(TEXTS.nothing), 409);
 
-    saveDraft(`board/${community}/news`, await addPoll(community, news));
-    await router.push({ path: linkTo('board/new', community), query: { draft: 'news' } });
-  });
+  saveDraft(`board/${community}/news`, await addPoll(community, news));
+  await router.push({ path: linkTo('board/new', community), query: { draft: 'news' } });
+});
 </script>
 
 <template>

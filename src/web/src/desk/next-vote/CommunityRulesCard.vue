@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Saves a poll's rules as the community's defaults for new polls. */
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, versioned } from '../client.ts';
 import { tell } from '../told.ts';
 import RuleChanges from './RuleChanges.vue';
@@ -12,17 +12,14 @@ import { TEXTS } from './words.ts';
 const { community, changes } = defineProps<{ community: string; changes: readonly Schema<'Variant'>[] }>();
 const params = { path: { community } };
 const savedRulesQuery = useQuery(() => versioned.GET('/api/v1/communities/{community}/rules', { params }));
-const { sending, problem, wrong, send } = useForm();
-
-const save = (): Promise<void> =>
-  send(async () => {
-    const header = { 'If-Match': savedRulesQuery.value?.version ?? '' };
-    // After a conflict, the card shows the rules that a colleague has saved.
-    await api
-      .PUT('/api/v1/communities/{community}/rules', { params: { ...params, header }, body: { changes: [...changes] } })
-      .finally(() => savedRulesQuery.again());
-    tell(TEXTS.rulesStored);
-  });
+const [save, { sending, problem, wrong }] = useAction(async () => {
+  const header = { 'If-Match': savedRulesQuery.value?.version ?? '' };
+  // After a conflict, the card shows the rules that a colleague has saved.
+  await api
+    .PUT('/api/v1/communities/{community}/rules', { params: { ...params, header }, body: { changes: [...changes] } })
+    .finally(() => savedRulesQuery.again());
+  tell(TEXTS.rulesStored);
+});
 </script>
 
 <template>

@@ -1,20 +1,17 @@
 <script setup lang="ts">
 /** Records an ID check before reviews begin, so that the nominee need not come again. Later, the review records it. */
-import { useForm } from '../../base/form.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import type { OpenNomination } from './nominations.ts';
 import { sendIdentity } from './requests.ts';
 import { TEXTS } from './words.ts';
 
 const { path, version, reload } = defineProps<OpenNomination>();
-const { sending, problem, send } = useForm();
-
-const record = (): Promise<void> =>
-  send(async () => {
-    await sendIdentity(path, version);
-    await reload();
-  });
+const [record, { sending, problem }] = useAction(async () => {
+  await sendIdentity(path, version);
+  await reload();
+});
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Adds or replaces the photo of a nominee who handed in a paper form. */
-import { useForm } from '../../base/form.ts';
 import { t } from '../../i18n/index.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
+import { useAction } from '../action.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { tell } from '../told.ts';
 import ChangeProblem from './ChangeProblem.vue';
@@ -12,15 +12,12 @@ import { TEXTS } from './words.ts';
 
 const { path, version } = defineProps<OpenNomination & { heading: string }>();
 const emit = defineEmits<{ done: [] }>();
-const { sending, problem, send } = useForm();
+const [upload, { sending, problem }] = useAction(async (photo: File) => {
+  await sendPhoto(path, version, photo);
 
-const upload = (photo: File): Promise<void> =>
-  send(async () => {
-    await sendPhoto(path, version, photo);
-
-    tell(TEXTS.photoTaken);
-    emit('done');
-  });
+  tell(TEXTS.photoTaken);
+  emit('done');
+});
 </script>
 
 <template>

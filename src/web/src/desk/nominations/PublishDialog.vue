@@ -2,12 +2,12 @@
 /** The dialog for publishing the candidates (公布候选人): the checks, the order, the consequences and a preview. */
 import { Lock, Megaphone, Printer, RotateCcw } from 'lucide';
 import { computed, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import WarningsTick from '../timeline/WarningsTick.vue';
@@ -24,7 +24,6 @@ import StrokeOrder from './StrokeOrder.vue';
 const { place, election, isChair } = defineProps<{ place: Place; election: Election; isChair: boolean }>();
 const emit = defineEmits<{ changed: []; close: []; done: [] }>();
 
-const { sending, problem, wrong, send } = useForm();
 const { rule, order, manualOrder, reason, needsReason, publication } = useBallotOrder(() => election);
 const accepted = computed(() => listAccepted(election));
 
@@ -44,21 +43,20 @@ function finishLotAction(): void {
   emit('changed');
 }
 
-const publish = (): Promise<void> =>
-  send(async () => {
-    const params = { path: place, header: { 'If-Match': election.version } };
-    const request = api.POST('/api/v1/communities/{community}/polls/{poll}/publish-candidates', {
-      params,
-      body: publication.value,
-    });
-
-    await request.catch((refusal: unknown) => {
-      // The list may have changed since it was loaded.
-      emit('changed');
-      throw refusal;
-    });
-    emit('done');
+const [publish, { sending, problem, wrong }] = useAction(async () => {
+  const params = { path: place, header: { 'If-Match': election.version } };
+  const request = api.POST('/api/v1/communities/{community}/polls/{poll}/publish-candidates', {
+    params,
+    body: publication.value,
   });
+
+  await request.catch((refusal: unknown) => {
+    // The list may have changed since it was loaded.
+    emit('changed');
+    throw refusal;
+  });
+  emit('done');
+});
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Lists the locations that were dropped from final notices, and lets the chair restore them. */
 import { computed } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { TEXTS } from './board-words.ts';
 
@@ -20,17 +20,15 @@ const reasons = computed<Map<string, string>>(() => {
   return new Map(dropped.map(({ place, reason }) => [place, reason]));
 });
 
-const { sending, problem, send } = useForm();
-const restore = (place: string): Promise<void> =>
-  send(async () => {
-    const affected = notices.filter((notice) => notice.dropped_places?.some((dropped) => dropped.place === place));
+const [restore, { sending, problem }] = useAction(async (place: string) => {
+  const affected = notices.filter((notice) => notice.dropped_places?.some((dropped) => dropped.place === place));
 
-    for (const { id, poll } of affected) {
-      const request = { params: { path: { community, poll, notice: id } }, body: { place } };
-      await api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place', request);
-    }
-    emit('restored');
-  });
+  for (const { id, poll } of affected) {
+    const request = { params: { path: { community, poll, notice: id } }, body: { place } };
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place', request);
+  }
+  emit('restored');
+});
 </script>
 
 <template>

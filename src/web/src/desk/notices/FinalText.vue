@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Shows the text of a final notice, with a button for drafting a correction. */
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { draftNotice } from './begin.ts';
@@ -15,12 +15,10 @@ const { community, notice } = defineProps<{ community: string; notice: Schema<'N
 const router = useRouter();
 const path = { community, poll: notice.poll };
 
-const { sending, problem, send } = useForm();
-const draftCorrection = (): Promise<void> =>
-  send(async () => {
-    const correction = await draftNotice(path, { kind: 'correction', corrects: notice.digest ?? '' });
-    await router.push(linkTo(`notices/${correction.id}`, community, notice.poll));
-  });
+const [draftCorrection, { sending, problem }] = useAction(async () => {
+  const correction = await draftNotice(path, { kind: 'correction', corrects: notice.digest ?? '' });
+  await router.push(linkTo(`notices/${correction.id}`, community, notice.poll));
+});
 </script>
 
 <template>

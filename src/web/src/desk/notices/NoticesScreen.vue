@@ -3,7 +3,6 @@
 import { Megaphone } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -13,6 +12,7 @@ import { serviceNow } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
+import { useAction } from '../action.ts';
 import { dayNamed, moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import NewsList from '../news/NewsList.vue';
@@ -147,12 +147,10 @@ function describeStatus(notice: Notice): Bilingual {
 
 const linkOf = (notice: Notice): string => linkTo(`notices/${notice.id}`, community, poll);
 
-const { sending, problem, send } = useForm();
-const createDraft = (kind: Schema<'NoticeKind'>): Promise<void> =>
-  send(async () => {
-    const draft = await draftNotice(path, { kind });
-    await router.push(linkOf(draft));
-  });
+const [createDraft, { sending, problem }] = useAction(async (kind: Schema<'NoticeKind'>) => {
+  const draft = await draftNotice(path, { kind });
+  await router.push(linkOf(draft));
+});
 </script>
 
 <template>

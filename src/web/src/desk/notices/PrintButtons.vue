@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Prints notices for all their locations in one job, and says how much paper that takes. */
 import { computed, shallowRef } from 'vue';
-import { useForm } from '../../base/form.ts';
 import { findPart } from '../../base/notice.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
 import { describeMainBoard, describeSheets, TEXTS as BOARD_TEXTS } from './board-words.ts';
@@ -38,11 +38,9 @@ async function readSheets(boards: boolean): Promise<string> {
 const sheetCount = useQuery(async () => (main ? countSheets(await readSheets(true)) : undefined));
 
 const html = shallowRef<string>();
-const { sending, problem, send } = useForm();
-const show = (boards: boolean): Promise<void> =>
-  send(async () => {
-    html.value = await readSheets(boards);
-  });
+const [show, { sending, problem }] = useAction(async (boards: boolean) => {
+  html.value = await readSheets(boards);
+});
 
 if (printsAtOnce) void show(true);
 </script>

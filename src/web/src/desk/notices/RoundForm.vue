@@ -4,12 +4,12 @@
  * texts.
  */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
+import { useAction } from '../action.ts';
 import { api, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import NoticeText from '../parts/NoticeText.vue';
@@ -72,9 +72,8 @@ async function store(): Promise<Versioned<Notice>[]> {
   return saved;
 }
 
-const { sending, problem, send } = useForm();
 /** Even a failed attempt may have changed some of the drafts, so they are always read again. */
-const attempt = (action: () => Promise<void>): Promise<void> => send(() => action().finally(reload));
+const [attempt, { sending, problem }] = useAction((action: () => Promise<void>) => action().finally(reload));
 
 const save = (): Promise<void> =>
   attempt(async () => {

@@ -3,7 +3,6 @@
 import { computed, ref, shallowRef } from 'vue';
 import { Refused } from '../../base/api.ts';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -11,6 +10,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { ABOUT, DECISIONS as NAMES, W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
+import { useAction } from '../action.ts';
 import { api, readAll } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
@@ -66,7 +66,6 @@ const current = shallowRef(objection);
 const wasChangedElsewhere = computed(() => current.value !== objection);
 const { fields, clear } = useDraft(`objection/${poll}/${objection.number}`, toAnswerFields(objection));
 const otherNumbers = ref('');
-const { sending, problem, wrong, send } = useForm();
 const choices = computed(() => DECISIONS.map((value) => ({ value, name: t(NAMES[value] ?? TEXTS.decision) })));
 const heading = computed(() => t(labelled(nameObjection(objection.number), ABOUT[objection.about] ?? TEXTS.heading)));
 
@@ -75,44 +74,43 @@ async function reloadObjection(): Promise<void> {
   current.value = all.find(({ number }) => number === objection.number) ?? current.value;
 }
 
-const publish = (): Promise<void> =>
-  send(async () => {
-    // Do not allow an answer until the objection's text has loaded.
-    if (!detailsQuery.value) return;
+const [publish, { sending, problem, wrong }] = useAction(async () => {
+  // Do not allow an answer until the objection's text has loaded.
+  if (!detailsQuery.value) return;
 
-    const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
-    const problems = [...validateAnswer(fields, objection.late)];
-    if (!numbers) problems.push({ pointer: '/numbers', detail: t(TEXTS.numbersWrong) });
-    refuseFields(OBJECTION_TEXTS.fix, problems);
+  const numbers = parseNumbers(otherNumbers.value)?.filter((number) => number !== objection.number);
+  const problems = [...validateAnswer(fields, objection.late)];
+  if (!numbers) problems.push({ pointer: '/numbers', detail: t(TEXTS.numbersWrong) });
+  refuseFields(OBJECTION_TEXTS.fix, problems);
 
-    // Answer this objection first. The server rejects text that identifies this objector, and such text must not be
-    // published under the other objections either.
-    const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
-    const answer = toAnswer(fields, objection.late);
+  // Answer this objection first. The server rejects text that identifies this objector, and such text must not be
+  // published under the other objections either.
+  const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
+  const answer = toAnswer(fields, objection.late);
+  try {
+    await api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
+      params,
+      body: answer,
+    });
+  } catch (reason) {
+    if (reason instanceof Refused && reason.code === 'stale') await reloadObjection();
+    throw reason;
+  }
+
+  if (numbers?.length) {
+    const request = { params: { path: { community, poll } }, body: { numbers, answer } };
     try {
-      await api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
-        params,
-        body: answer,
-      });
+      await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', request);
     } catch (reason) {
-      if (reason instanceof Refused && reason.code === 'stale') await reloadObjection();
+      // Load the new version, so that a retry can replace the answer that was just saved.
+      await reloadObjection();
       throw reason;
     }
+  }
 
-    if (numbers?.length) {
-      const request = { params: { path: { community, poll } }, body: { numbers, answer } };
-      try {
-        await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', request);
-      } catch (reason) {
-        // Load the new version, so that a retry can replace the answer that was just saved.
-        await reloadObjection();
-        throw reason;
-      }
-    }
-
-    clear();
-    emit('done');
-  });
+  clear();
+  emit('done');
+});
 </script>
 
 <template>

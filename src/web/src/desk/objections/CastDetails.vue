@@ -2,11 +2,11 @@
 /** Shows a supervisor when and how the disputed ballots were cast. Each request is recorded in the audit log. */
 import { shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { hasSignedBallots } from '../ballot-kind.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
@@ -55,15 +55,13 @@ const LEVELS: Readonly<Record<Ballot['level'], Bilingual>> = {
 };
 
 const voters = shallowRef<readonly Schema<'ObjectedVoter'>[]>();
-const { sending, problem, send } = useForm();
-const load = (): Promise<void> =>
-  send(async () => {
-    const params = { path: { community, poll, objection } };
-    const flat = await api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', {
-      params,
-    });
-    voters.value = flat.voters;
+const [load, { sending, problem }] = useAction(async () => {
+  const params = { path: { community, poll, objection } };
+  const flat = await api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', {
+    params,
   });
+  voters.value = flat.voters;
+});
 const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${t(TEXTS.file)}.txt`);
 </script>
 

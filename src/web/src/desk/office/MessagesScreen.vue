@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Messages (短信): shows the delivery status of SMS messages without revealing their recipients. */
 import { Send } from 'lucide';
-import { useForm } from '../../base/form.ts';
 import { hasSms, sendsNotices } from '../../base/service.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
@@ -24,12 +24,10 @@ const maySendTest = usePlace().hasRole('chair', 'operator');
 const loadPage = (query: ListQuery) =>
   api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } });
 
-const { sending, problem, key, send } = useForm();
-const sendTestMessage = (): Promise<void> =>
-  send(async () => {
-    await api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } });
-    tell(TEXTS.testSent);
-  });
+const [sendTestMessage, { sending, problem, key }] = useAction(async () => {
+  await api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } });
+  tell(TEXTS.testSent);
+});
 </script>
 
 <template>

@@ -2,12 +2,12 @@
 /** New community (新建小区): the operator or office staff create a community, and then invite its chair. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
 import { service } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
@@ -88,34 +88,32 @@ watch(
   () => (namesake.value = undefined),
 );
 
-const { sending, problem, wrong, key, send } = useForm();
-const create = (): Promise<void> =>
-  send(async () => {
-    const body = bodyOf(draft.fields);
-    if (!namesake.value) {
-      // If the search fails, continue. The server reports any problem with the name on creation.
-      const found = await findCommunities(body.name.trim(), undefined, office.value).catch(() => undefined);
-      namesake.value = found?.items.find(({ name }) => name === body.name.trim());
-      if (namesake.value) return;
-    }
+const [create, { sending, problem, wrong, key }] = useAction(async () => {
+  const body = bodyOf(draft.fields);
+  if (!namesake.value) {
+    // If the search fails, continue. The server reports any problem with the name on creation.
+    const found = await findCommunities(body.name.trim(), undefined, office.value).catch(() => undefined);
+    namesake.value = found?.items.find(({ name }) => name === body.name.trim());
+    if (namesake.value) return;
+  }
 
-    const header = key([office.value, body]);
-    const { id } = await (office.value
-      ? api.POST('/api/v1/offices/{office}/communities', { params: { path: { office: office.value }, header }, body })
-      : api.POST('/api/v1/communities', { params: { header }, body }));
+  const header = key([office.value, body]);
+  const { id } = await (office.value
+    ? api.POST('/api/v1/offices/{office}/communities', { params: { path: { office: office.value }, header }, body })
+    : api.POST('/api/v1/communities', { params: { header }, body }));
 
-    draft.clear();
-    // The community exists even if this fails. The People screen then offers the role again.
-    const isAppointed =
-      isChair.value &&
-      (await becomeChair(id, key(id)).then(
-        () => true,
-        () => false,
-      ));
-    await loadWork();
-    await router.replace(linkTo(isAppointed ? 'roll/import' : 'people', id));
-    tell(isAppointed ? PEOPLE.nowChair : TEXTS.created);
-  });
+  draft.clear();
+  // The community exists even if this fails. The People screen then offers the role again.
+  const isAppointed =
+    isChair.value &&
+    (await becomeChair(id, key(id)).then(
+      () => true,
+      () => false,
+    ));
+  await loadWork();
+  await router.replace(linkTo(isAppointed ? 'roll/import' : 'people', id));
+  tell(isAppointed ? PEOPLE.nowChair : TEXTS.created);
+});
 </script>
 
 <template>

@@ -5,7 +5,6 @@
  */
 import { computed, ref } from 'vue';
 import { day } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -13,6 +12,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
@@ -99,12 +99,10 @@ function describeErasure({ kind, title = '', count, of_petitions }: Schema<'Upco
 }
 
 const reason = ref('');
-const { sending, problem, wrong, key, send } = useForm();
-const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
-  send(async () => {
-    await request();
-    await Promise.all([retentionQuery.again(), loadWork()]);
-  });
+const [sendAndReload, { sending, problem, wrong, key }] = useAction(async (request: () => Promise<unknown>) => {
+  await request();
+  await Promise.all([retentionQuery.again(), loadWork()]);
+});
 const placeHold = (text: string): Promise<void> =>
   sendAndReload(() =>
     api.POST('/api/v1/communities/{community}/retention/hold', {

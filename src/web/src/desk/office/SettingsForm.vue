@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The form for editing a community's details. */
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { versioned, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { sourceOf, useEdition } from '../parts/edition.ts';
@@ -32,23 +32,20 @@ const draft = useDraft(`estate/${community}`, { ...initialFields, from: sourceOf
 const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
   toVersionedFields(await versioned.GET('/api/v1/communities/{community}', { params })),
 );
-const { sending, problem, wrong, send } = useForm();
-
-const submit = (): Promise<void> =>
-  send(async () => {
-    // The form shows the place's rules, so saving it ends the task of checking them.
-    const body = { ...bodyOf(draft.fields), place_checked: true };
-    await save(async (version) =>
-      toVersionedFields(
-        await versioned.PUT('/api/v1/communities/{community}', {
-          params: { ...params, header: { 'If-Match': version } },
-          body,
-        }),
-      ),
-    );
-    tell(TEXTS.saved);
-    await loadWork();
-  });
+const [submit, { sending, problem, wrong }] = useAction(async () => {
+  // The form shows the place's rules, so saving it ends the task of checking them.
+  const body = { ...bodyOf(draft.fields), place_checked: true };
+  await save(async (version) =>
+    toVersionedFields(
+      await versioned.PUT('/api/v1/communities/{community}', {
+        params: { ...params, header: { 'If-Match': version } },
+        body,
+      }),
+    ),
+  );
+  tell(TEXTS.saved);
+  await loadWork();
+});
 </script>
 
 <template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Prints all slips, those of one stairwell, or those of a few homes in it. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { useForm } from '../../base/form.ts';
 import { remember, remembered } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -11,6 +10,7 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { isSameStair } from '../../doors/stairs.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { readHomes } from '../homes/homes.ts';
 import { linkTo } from '../link.ts';
@@ -74,17 +74,16 @@ const labelStair = (stair: Stair): string =>
   t(nameStair(stair)) + (printed.value.has(nameOf(stair)) ? t(bracketed(SLIP_TEXTS.printed)) : '');
 
 const sheet = shallowRef<{ readonly html: string; readonly completes: readonly Stair[] }>();
-const { sending, problem, send } = useForm();
-
-const showSheet = (selection: Schema<'SheetAsked'>, completes: readonly Stair[] = []): Promise<void> =>
-  send(async () => {
+const [showSheet, { sending, problem }] = useAction(
+  async (selection: Schema<'SheetAsked'>, completes: readonly Stair[] = []) => {
     const html = await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
       params,
       body: { ...selection, size: savesPaper.value ? 'quarter' : 'whole' },
       parseAs: 'text',
     });
     sheet.value = { html, completes };
-  });
+  },
+);
 
 function closeSheet(): void {
   const isFinished = sheet.value?.completes.length && stairs.value.every((stair) => printed.value.has(nameOf(stair)));

@@ -3,12 +3,12 @@
 import { ref, shallowRef } from 'vue';
 import { RouterLink } from 'vue-router';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { loadRollChanges } from '../news/load.ts';
@@ -46,14 +46,11 @@ async function showDecision(change: Change, state: Change['review']['state']): P
 const enteredFlat = ref('');
 const isFlatMissing = ref(false);
 const flat = shallowRef<Schema<'Address'> & { id: string; names: string }>();
-const { sending, problem, send } = useForm();
-
-const findFlat = (): Promise<void> =>
-  send(async () => {
-    const card = await findFlatCard(community, enteredFlat.value);
-    flat.value = card?.unit;
-    isFlatMissing.value = !card;
-  });
+const [findFlat, { sending, problem }] = useAction(async () => {
+  const card = await findFlatCard(community, enteredFlat.value);
+  flat.value = card?.unit;
+  isFlatMissing.value = !card;
+});
 
 async function showEntry(): Promise<void> {
   flat.value = undefined;

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Lets two people confirm, or correct, when a ballot box was sealed and how many envelopes it held. */
 import { computed, reactive, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import MinuteField from '../parts/MinuteField.vue';
 import { closeOf } from '../timeline/dates.ts';
@@ -35,10 +35,8 @@ const delay = computed(() => Date.parse(fields.sealedAt) - Date.parse(closesAt))
 const canVouch = computed(() => delay.value > 0 && delay.value < SEALING_LIMIT_MS);
 const lateBallots = ref<'none' | 'possible' | ''>('');
 const count = computed(() => readCount(fields.envelopes));
-const { sending, problem, wrong, send } = useForm();
-
-const confirm = ({ sealed_at, envelopes, late, no_late_ballots = false, reason }: Statement): Promise<void> =>
-  send(async () => {
+const [confirm, { sending, problem, wrong }] = useAction(
+  async ({ sealed_at, envelopes, late, no_late_ballots = false, reason }: Statement) => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', {
       params: { path: { community: poll.community, poll: poll.id } },
       body: { box: fields.name, sealed_at, envelopes, late, no_late_ballots, ...(reason && { reason }) },
@@ -46,7 +44,8 @@ const confirm = ({ sealed_at, envelopes, late, no_late_ballots = false, reason }
 
     isCorrecting.value = false;
     emit('changed');
-  });
+  },
+);
 
 async function propose(): Promise<void> {
   if (count.value === undefined) return;

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Records when and where the ballot boxes were opened, with witnesses and photos. */
 import { ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -9,6 +8,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
@@ -35,28 +35,26 @@ const openedAt = ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOS
 const isAddingAnother = ref(false);
 const SEAL_STATES = { intact: BOXES.intact, broken: BOXES.broken };
 
-const { sending, problem, wrong, key, send } = useForm();
-const record = (): Promise<void> =>
-  send(async () => {
-    const witnesses = splitNames(fields.witnesses);
-    const body = {
-      opened_at: openedAt.value,
-      place: fields.place,
-      boxes: fields.boxes,
-      witnesses,
-      seals_intact: fields.seals === 'intact',
-      remark: fields.remark,
-    };
+const [record, { sending, problem, wrong, key }] = useAction(async () => {
+  const witnesses = splitNames(fields.witnesses);
+  const body = {
+    opened_at: openedAt.value,
+    place: fields.place,
+    boxes: fields.boxes,
+    witnesses,
+    seals_intact: fields.seals === 'intact',
+    remark: fields.remark,
+  };
 
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes', {
-      params: { path, header: key(body) },
-      body,
-    });
-
-    clear();
-    isAddingAnother.value = false;
-    emit('changed');
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes', {
+    params: { path, header: key(body) },
+    body,
   });
+
+  clear();
+  isAddingAnother.value = false;
+  emit('changed');
+});
 </script>
 
 <template>

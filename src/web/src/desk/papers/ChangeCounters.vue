@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Discards the submitted totals, so that a different pair can make the count. */
 import { ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { usePollPath } from '../parts/place.ts';
 import { TEXTS } from './counter-words.ts';
@@ -15,16 +15,13 @@ const emit = defineEmits<{ done: [] }>();
 const params = { path: usePollPath() };
 
 const reason = ref('');
-const { sending, problem, wrong, send } = useForm();
-
-const restartCount = (): Promise<void> =>
-  send(async () => {
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', {
-      params,
-      body: { reason: reason.value },
-    });
-    emit('done');
+const [restartCount, { sending, problem, wrong }] = useAction(async () => {
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', {
+    params,
+    body: { reason: reason.value },
   });
+  emit('done');
+});
 </script>
 
 <template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Lets a teller report a fault in an envelope that is already recorded as valid. */
 import { computed, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import type { PollPath } from '../parts/place.ts';
 import { DISPUTE } from './scan-words.ts';
 import { FAULTS, isFault, judgeAgain, type Condition, type Verdict } from './verdicts.ts';
@@ -19,9 +19,9 @@ const emit = defineEmits<{ reported: [verdict: Verdict] }>();
 
 const isChoosing = ref(false);
 const faults = computed(() => (isFault(chosen) ? [chosen] : FAULTS));
-const { sending, problem, send } = useForm();
-const report = (fault: Condition): Promise<void> =>
-  send(async () => emit('reported', await judgeAgain(path, serial, fault)));
+const [report, { sending, problem }] = useAction(async (fault: Condition) =>
+  emit('reported', await judgeAgain(path, serial, fault)),
+);
 </script>
 
 <template>

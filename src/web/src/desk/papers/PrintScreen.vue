@@ -2,11 +2,11 @@
 /** Records the hand-out of paper ballots, and reprints damaged ones. */
 import { computed, ref, shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
@@ -30,12 +30,9 @@ const canIssue = computed(() => ['announced', 'open'].includes(asked.value?.deta
 const sheet = shallowRef<string>();
 const isListOpen = ref(false);
 const handOutCount = ref(0);
-const { sending, problem, send } = useForm();
-
-const reprint = (number: number): Promise<void> =>
-  send(async () => {
-    sheet.value = await readBallots(path, { number });
-  });
+const [reprint, { sending, problem }] = useAction(async (number: number) => {
+  sheet.value = await readBallots(path, { number });
+});
 
 const loadPage = ({ q, cursor }: ListQuery) =>
   api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Asks where envelopes came from that were scanned after their box had reached its number. */
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import type { PollPath } from '../parts/place.ts';
 import { SURPLUS, UNDERCOUNT_REASON } from './scan-words.ts';
@@ -17,19 +17,16 @@ const { path, scans } = defineProps<{
 }>();
 const emit = defineEmits<{ moved: [box: string]; raised: [box: string] }>();
 
-const { sending, problem, send } = useForm();
+const [proposeRaise, { sending, problem }] = useAction(async (box: string, seal: Schema<'BoxStatement'>) => {
+  const { sealed_at, late, no_late_ballots = false } = seal;
+  const envelopes = seal.envelopes + scans.length;
 
-const proposeRaise = (box: string, seal: Schema<'BoxStatement'>): Promise<void> =>
-  send(async () => {
-    const { sealed_at, late, no_late_ballots = false } = seal;
-    const envelopes = seal.envelopes + scans.length;
-
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', {
-      params: { path },
-      body: { box, sealed_at, envelopes, late, no_late_ballots, reason: UNDERCOUNT_REASON },
-    });
-    emit('raised', box);
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', {
+    params: { path },
+    body: { box, sealed_at, envelopes, late, no_late_ballots, reason: UNDERCOUNT_REASON },
   });
+  emit('raised', box);
+});
 </script>
 
 <template>

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** A dialog with one form. It emits `done` when `submit` succeeds, and shows the error when it fails. */
 import type { IconNode } from 'lucide';
-import { useForm, type Form } from '../../base/form.ts';
+import type { Form } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { DESK_TEXTS } from '../words.ts';
 import DialogFrame from './DialogFrame.vue';
 
@@ -35,13 +36,10 @@ defineSlots<{
   /** Extra content next to the buttons. */
   actions?(): unknown;
 }>();
-const { sending, problem, wrong, key, send } = useForm();
-
-const submitForm = (): Promise<void> =>
-  send(async () => {
-    await submit(key);
-    emit('done');
-  });
+const [submitForm, { sending, problem, wrong, key }] = useAction(async () => {
+  await submit(key);
+  emit('done');
+});
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Downloads a printout and opens the print preview. */
 import { nextTick, shallowRef, useTemplateRef } from 'vue';
-import { useForm } from '../../base/form.ts';
+import { useAction } from '../action.ts';
 import { download } from '../client.ts';
 import SheetView from './SheetView.vue';
 
@@ -17,12 +17,9 @@ const { path } = defineProps<{
 
 const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
-const { sending, problem, send } = useForm();
-
-const show = (): Promise<void> =>
-  send(async () => {
-    html.value = await (await download(path)).text();
-  });
+const [show, { sending, problem }] = useAction(async () => {
+  html.value = await (await download(path)).text();
+});
 
 async function close(): Promise<void> {
   html.value = undefined;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Collects voters by flat. Each flat is looked up and shown with its owner's masked name. */
 import { ref, shallowRef, useId } from 'vue';
-import { useForm } from '../../base/form.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import type { ListedVoter } from './listed-voter.ts';
 
 const { search, firstFlat = '' } = defineProps<{
@@ -29,23 +29,20 @@ const id = useId();
 const flatInput = ref(firstFlat);
 /** The error to show if the input matches no flat, or more than one. */
 const lookupError = shallowRef<Bilingual>();
-const { sending, problem, send } = useForm();
+const [add, { sending, problem }] = useAction(async () => {
+  const flat = flatInput.value.trim();
+  if (flat === '') return;
 
-const add = (): Promise<void> =>
-  send(async () => {
-    const flat = flatInput.value.trim();
-    if (flat === '') return;
+  const [voter, other] = await search(flat);
+  if (!voter || other) {
+    lookupError.value = voter ? TEXTS.severalFlats : TEXTS.noFlat;
+    return;
+  }
 
-    const [voter, other] = await search(flat);
-    if (!voter || other) {
-      lookupError.value = voter ? TEXTS.severalFlats : TEXTS.noFlat;
-      return;
-    }
-
-    if (!voters.value.some(({ number }) => number === voter.number)) voters.value = [...voters.value, voter];
-    lookupError.value = undefined;
-    flatInput.value = '';
-  });
+  if (!voters.value.some(({ number }) => number === voter.number)) voters.value = [...voters.value, voter];
+  lookupError.value = undefined;
+  flatInput.value = '';
+});
 
 if (firstFlat) void add();
 </script>

@@ -3,9 +3,9 @@
 import { computed, shallowRef } from 'vue';
 import { useRouter } from 'vue-router';
 import { moment } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { adviceFor } from '../desktop-advice.ts';
 import { linkTo } from '../link.ts';
@@ -33,7 +33,6 @@ const { community, poll, questions } = defineProps<{
 const path = { community, poll };
 const router = useRouter();
 const { isChair } = useCommunity();
-const { sending, problem, send } = useForm();
 
 const rows = computed(() =>
   questions.map((question) => ({
@@ -65,11 +64,10 @@ async function confirm(): Promise<void> {
   tell(isConsent(question) ? TEXTS.allowed : TEXTS.confirmed);
 }
 
-const announce = (): Promise<void> =>
-  send(async () => {
-    const draft = await draftNotice(path, { kind: 'correction' });
-    await router.push(linkTo(`notices/${draft.id}`, community, poll));
-  });
+const [announce, { sending, problem }] = useAction(async () => {
+  const draft = await draftNotice(path, { kind: 'correction' });
+  await router.push(linkTo(`notices/${draft.id}`, community, poll));
+});
 </script>
 
 <template>

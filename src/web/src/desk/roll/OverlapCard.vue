@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Shows two voters who share some owners, and records why they count separately. */
 import { computed, ref, shallowRef } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { useCommunity } from '../parts/place.ts';
@@ -28,22 +28,20 @@ const { community, isEditor: mayDecide } = useCommunity();
 const decision = shallowRef(overlap.decision ?? undefined);
 const isEditing = ref(mayDecide.value && !overlap.decision);
 const reason = ref('');
-const { sending, problem, wrong, key, send } = useForm();
 const decidedBy = computed(() => names?.get(decision.value?.by ?? '') ?? '');
 
-const record = (): Promise<void> =>
-  send(async () => {
-    const body = { reason: reason.value };
-    const params = { path: { community, version, pair: overlap.pair }, header: key(body) };
-    const saved = await api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', {
-      params,
-      body,
-    });
-
-    decision.value = saved.decision ?? undefined;
-    isEditing.value = false;
-    await loadWork();
+const [record, { sending, problem, wrong, key }] = useAction(async () => {
+  const body = { reason: reason.value };
+  const params = { path: { community, version, pair: overlap.pair }, header: key(body) };
+  const saved = await api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', {
+    params,
+    body,
   });
+
+  decision.value = saved.decision ?? undefined;
+  isEditing.value = false;
+  await loadWork();
+});
 </script>
 
 <template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Reveals the names and phone numbers of a flat's owners once the user has chosen a reason. */
 import { computed, shallowRef, watch } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { readMobile } from '../../public/objections/phone.ts';
+import { useAction } from '../action.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
 import { useCommunity } from '../parts/place.ts';
@@ -31,17 +31,15 @@ const CHANGE_PHONE_HINT = bilingual(
 );
 
 const details = shallowRef<Schema<'UnitOwners'>>();
-const { sending, problem, send } = useForm();
 let lastPurpose = '';
 
-const revealOwners = (purpose: string): Promise<void> =>
-  send(async () => {
-    lastPurpose = purpose;
-    details.value = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
-      params: { path: { community, unit } },
-      body: { purpose },
-    });
+const [revealOwners, { sending, problem }] = useAction(async (purpose: string) => {
+  lastPurpose = purpose;
+  details.value = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
+    params: { path: { community, unit } },
+    body: { purpose },
   });
+});
 
 watch(
   () => revision,

@@ -1,22 +1,19 @@
 <script setup lang="ts">
 /** Downloads the scan of a court's or authority's order. */
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { saveBytes } from '../../base/save.ts';
 import { t } from '../../i18n/index.ts';
 import type { Ruling } from '../../public/result/shape.ts';
+import { useAction } from '../action.ts';
 import { download } from '../client.ts';
 import { labelled } from '../words.ts';
 import { TEXTS } from './words.ts';
 
 const { community, poll, ruling } = defineProps<{ community: string; poll: string; ruling: Ruling }>();
-const { sending, problem, send } = useForm();
-
-const save = (): Promise<void> =>
-  send(async () => {
-    const file = await download(`/api/v1/communities/${community}/polls/${poll}/rulings/${ruling.number}/scan`);
-    saveBytes(file, `order-${ruling.number}.${file.type.split('/')[1]}`);
-  });
+const [save, { sending, problem }] = useAction(async () => {
+  const file = await download(`/api/v1/communities/${community}/polls/${poll}/rulings/${ruling.number}/scan`);
+  saveBytes(file, `order-${ruling.number}.${file.type.split('/')[1]}`);
+});
 </script>
 
 <template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Shows a chair's phone number. It is loaded only on request, because each access is logged. */
 import { ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { labelled } from '../words.ts';
 import { TEXTS } from './words.ts';
@@ -14,13 +14,11 @@ const { community, account } = defineProps<{
   name: string;
   account: string;
 }>();
-const { sending, problem, send } = useForm();
 const phone = ref<string | null>();
-const revealPhone = (): Promise<void> =>
-  send(async () => {
-    const request = { params: { path: { community, account } }, body: { purpose: 'call' } };
-    phone.value = (await api.POST('/api/v1/communities/{community}/staff/{account}/contact', request)).phone ?? null;
-  });
+const [revealPhone, { sending, problem }] = useAction(async () => {
+  const request = { params: { path: { community, account } }, body: { purpose: 'call' } };
+  phone.value = (await api.POST('/api/v1/communities/{community}/staff/{account}/contact', request)).phone ?? null;
+});
 </script>
 
 <template>

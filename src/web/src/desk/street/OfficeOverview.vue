@@ -4,13 +4,13 @@ import { Building2, CircleAlert, Clock, Download, Vote, type IconNode } from 'lu
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { count } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { toQueryString, useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -103,10 +103,10 @@ const tabs = computed(() => [
     .map((state) => ({ state, name: TEXTS[state], communityCount: figures.value?.[state] })),
 ]);
 
-const { sending, problem, send } = useForm();
 const sheetPath = computed(() => `/api/v1/offices/${office.id}/overview${toQueryString(filters.value)}`);
-const saveSpreadsheet = (): Promise<void> =>
-  send(() => saveSheet(sheetPath.value, `${office.name} ${t(TEXTS.overview)}`));
+const [saveSpreadsheet, { sending, problem }] = useAction(() =>
+  saveSheet(sheetPath.value, `${office.name} ${t(TEXTS.overview)}`),
+);
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Lets the operator edit an office's details, staff and communities. */
 import { reactive } from 'vue';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, versioned } from '../client.ts';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
@@ -38,18 +38,16 @@ const officeQuery = useQuery(async () => {
   return { currentOffice, version, allOffices };
 });
 
-const { sending, problem, wrong, send } = useForm();
-const save = (version: string): Promise<void> =>
-  send(async () => {
-    const body = {
-      name: fields.name.trim(),
-      address: fields.address,
-      ...(fields.district && { district: fields.district }),
-    };
-    await api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body });
-    await officeQuery.again();
-    tell(TEXTS.officeSaved);
-  });
+const [save, { sending, problem, wrong }] = useAction(async (version: string) => {
+  const body = {
+    name: fields.name.trim(),
+    address: fields.address,
+    ...(fields.district && { district: fields.district }),
+  };
+  await api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body });
+  await officeQuery.again();
+  tell(TEXTS.officeSaved);
+});
 </script>
 
 <template>

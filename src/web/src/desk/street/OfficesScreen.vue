@@ -2,13 +2,13 @@
 /** Lets the operator list and create subdistrict and district offices. */
 import { reactive } from 'vue';
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
@@ -26,15 +26,13 @@ const fields = reactive<{ kind: Office['kind'] | ''; name: string; district: str
   district: '',
 });
 
-const { sending, problem, wrong, key, send } = useForm();
-const createOffice = (): Promise<void> =>
-  send(async () => {
-    const { kind, name, district } = fields;
-    const body = { kind, name: name.trim(), ...(kind === 'street' && district && { district }) };
-    const { id } = await api.POST('/api/v1/offices', { params: { header: key(body) }, body });
-    await router.push(linkTo(`offices/${id}`));
-    tell(TEXTS.officeCreated);
-  });
+const [createOffice, { sending, problem, wrong, key }] = useAction(async () => {
+  const { kind, name, district } = fields;
+  const body = { kind, name: name.trim(), ...(kind === 'street' && district && { district }) };
+  const { id } = await api.POST('/api/v1/offices', { params: { header: key(body) }, body });
+  await router.push(linkTo(`offices/${id}`));
+  tell(TEXTS.officeCreated);
+});
 </script>
 
 <template>

@@ -2,10 +2,10 @@
 /** Asks for the time to be confirmed after the service's computer has slept, been off or had its clock changed. */
 import { computed, useTemplateRef, watch } from 'vue';
 import { moment } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api, isClockDoubted } from '../client.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
@@ -58,7 +58,6 @@ const cause = computed(() => {
   if (state?.last_seen_at && Date.parse(state.now) < Date.parse(state.last_seen_at)) return TEXTS.behind;
   return state?.passes_deadline ? TEXTS.deadline : TEXTS.paused;
 });
-const { sending, problem, send } = useForm();
 
 let tickedAt = Date.now();
 let hasJumped = false;
@@ -92,19 +91,18 @@ async function reloadAfterDueSteps(): Promise<void> {
   }
 }
 
-const confirmTime = (now: string): Promise<void> =>
-  send(async () => {
-    await api.POST('/api/v1/system/clock/confirm', { body: { now } });
-    await Promise.all([check(), loadWork()]);
-    tell(TEXTS.confirmed);
-    void reloadAfterDueSteps();
+const [confirmTime, { sending, problem }] = useAction(async (now: string) => {
+  await api.POST('/api/v1/system/clock/confirm', { body: { now } });
+  await Promise.all([check(), loadWork()]);
+  tell(TEXTS.confirmed);
+  void reloadAfterDueSteps();
 
-    // The cached system report would go on complaining about the clock.
-    if (session.me?.operator) {
-      await loadReport(true);
-      reportRevision.value += 1;
-    }
-  });
+  // The cached system report would go on complaining about the clock.
+  if (session.me?.operator) {
+    await loadReport(true);
+    reportRevision.value += 1;
+  }
+});
 </script>
 
 <template>

@@ -2,12 +2,12 @@
 /** Sends a test SMS. Shows the code that should arrive, or why sending failed. */
 import { Send } from 'lucide';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 
 const emit = defineEmits<{ sent: [] }>();
@@ -21,14 +21,12 @@ watch(
 );
 
 const result = shallowRef<Schema<'TestMessageResult'>>();
-const { sending, problem, wrong, key, send } = useForm();
-const submit = (): Promise<void> =>
-  send(async () => {
-    result.value = undefined;
-    const body = { phone: phone.value.trim() };
-    result.value = await api.POST('/api/v1/system/test-messages', { params: { header: key(body) }, body });
-    emit('sent');
-  });
+const [submit, { sending, problem, wrong, key }] = useAction(async () => {
+  result.value = undefined;
+  const body = { phone: phone.value.trim() };
+  result.value = await api.POST('/api/v1/system/test-messages', { params: { header: key(body) }, body });
+  emit('sent');
+});
 
 const successMessage = computed(() => {
   const code = result.value?.code;

@@ -2,13 +2,13 @@
 /** Shows a supervisor the text that was taken down. Opening it is logged. */
 import { Paperclip } from 'lucide';
 import type { Annex } from '../../base/annex.ts';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
 import { describeTakeDown, type TakeDownMark } from '../../base/take-down.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { saveScan } from '../file.ts';
@@ -23,9 +23,9 @@ const copyQuery = useQuery(() =>
     params: { path: { community, take_down: mark.id } },
   }),
 );
-const { sending, problem, send } = useForm();
-const save = ({ title, sha256 }: Annex): Promise<void> =>
-  send(() => saveScan(`/api/v1/communities/${community}/take-downs/${mark.id}/annexes/${sha256}`, title));
+const [save, { sending, problem }] = useAction(({ title, sha256 }: Annex) =>
+  saveScan(`/api/v1/communities/${community}/take-downs/${mark.id}/annexes/${sha256}`, title),
+);
 </script>
 
 <template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Lets the chair appoint the team of three, then shows who has joined. */
 import { computed, reactive, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useCommunity } from '../parts/place.ts';
@@ -27,7 +27,6 @@ import './team.css';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { isChair } = useCommunity();
 const teamQuery = useQuery(() => readTeamFacts(community, poll));
-const { sending, problem, send } = useForm();
 
 const members = computed(() => teamQuery.value?.members ?? []);
 const mayChange = computed(() => {
@@ -49,12 +48,11 @@ async function showInvitations(invitations: readonly Schema<'TeamInvitation'>[])
   isChanging.value = false;
 }
 
-const renewInvitation = (member: Member): Promise<void> =>
-  send(async () => {
-    const params = { path: { community, poll, place: member.place } };
-    const { link } = await api.POST('/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation', { params });
-    links.set(member.place, link);
-  });
+const [renewInvitation, { sending, problem }] = useAction(async (member: Member) => {
+  const params = { path: { community, poll, place: member.place } };
+  const { link } = await api.POST('/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation', { params });
+  links.set(member.place, link);
+});
 </script>
 
 <template>

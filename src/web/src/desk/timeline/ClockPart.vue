@@ -2,10 +2,10 @@
 /** Advances the clock in a demo or test, so that nobody has to wait weeks for a legal period to end. */
 import { computed } from 'vue';
 import { fetchDemo, signInAs } from '../../base/demo.ts';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { service, serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { moment } from '../calendar.ts';
 import { session } from '../session.ts';
 
@@ -14,19 +14,17 @@ const { until } = defineProps<{
   until: string | undefined;
 }>();
 const emit = defineEmits<{ jumped: [] }>();
-const { sending, problem, send } = useForm();
 const secondsUntilNext = computed(() => Math.ceil((Date.parse(until ?? '') - serviceNow()) / 1000) + 1);
 
-const jump = (seconds: number): Promise<void> =>
-  send(async () => {
-    // The service can advance its clock by at most 49 days per request.
-    for (let remaining = seconds; remaining > 0; remaining -= 4_000_000)
-      await fetchDemo('test-clock', { seconds: Math.min(remaining, 4_000_000) });
+const [jump, { sending, problem }] = useAction(async (seconds: number) => {
+  // The service can advance its clock by at most 49 days per request.
+  for (let remaining = seconds; remaining > 0; remaining -= 4_000_000)
+    await fetchDemo('test-clock', { seconds: Math.min(remaining, 4_000_000) });
 
-    // The jump may have expired the session. The demo allows signing in again without a password.
-    if (service.demo && session.me) await signInAs(session.me.login);
-    emit('jumped');
-  });
+  // The jump may have expired the session. The demo allows signing in again without a password.
+  if (service.demo && session.me) await signInAs(session.me.login);
+  emit('jumped');
+});
 
 const TEXTS = {
   heading: bilingual('演示：不用真的等', 'You can skip the wait in this demo'),

@@ -3,7 +3,6 @@
 import { CircleAlert, Clock, Undo2 } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -11,6 +10,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import StruckNote from '../../public/parts/StruckNote.vue';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { OFFER_TEXTS } from '../items/offer-words.ts';
 import { lacksOffers } from '../items/offers.ts';
@@ -139,20 +139,18 @@ const nextEventAt = computed(() => {
 const refresh = (): Promise<unknown> => Promise.all([progressQuery.again(), loadWork()]);
 useRepeat(() => state.value === 'closed', refresh);
 
-const { sending, problem, key, send } = useForm();
 const router = useRouter();
 /** Creates a new poll from a cancelled one, or from the items that this poll left undecided. */
-const beginAgain = (): Promise<void> =>
-  send(async () => {
-    const created = await api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
-      params: { path: { community, poll }, header: key('') },
-    });
-
-    const message = state.value === 'cancelled' ? TEXTS.begunAgain : TEXTS.repeatBegun;
-    await loadWork();
-    await router.push(`/c/${community}/p/${created.id}/items`);
-    tell(message);
+const [beginAgain, { sending, problem, key }] = useAction(async () => {
+  const created = await api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
+    params: { path: { community, poll }, header: key('') },
   });
+
+  const message = state.value === 'cancelled' ? TEXTS.begunAgain : TEXTS.repeatBegun;
+  await loadWork();
+  await router.push(`/c/${community}/p/${created.id}/items`);
+  tell(message);
+});
 
 /** The button that calls `beginAgain`, unless the poll cannot be repeated or a task's row has its own. */
 const restart = computed(() => {

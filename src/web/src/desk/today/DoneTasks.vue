@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Lists the duties recently marked as done, each with an undo button. */
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { day } from '../calendar.ts';
 import { api } from '../client.ts';
 import { labelled } from '../words.ts';
@@ -11,14 +11,12 @@ import { loadWork } from '../work.ts';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string; done: readonly Schema<'DoneTask'>[] }>();
-const { sending, problem, send } = useForm();
-const undo = ({ kind: duty, subject }: Schema<'DoneTask'>): Promise<void> =>
-  send(async () => {
-    await api.DELETE('/api/v1/communities/{community}/duties/{duty}/{subject}/tick', {
-      params: { path: { community, duty, subject } },
-    });
-    await loadWork();
+const [undo, { sending, problem }] = useAction(async ({ kind: duty, subject }: Schema<'DoneTask'>) => {
+  await api.DELETE('/api/v1/communities/{community}/duties/{duty}/{subject}/tick', {
+    params: { path: { community, duty, subject } },
   });
+  await loadWork();
+});
 </script>
 
 <template>

@@ -3,12 +3,12 @@
 import { Download } from 'lucide';
 import { computed, ref, watch } from 'vue';
 import { count } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { toQueryString, useQuery, type RowOf } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { formatEnglishMonth } from '../calendar.ts';
 import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
@@ -53,10 +53,10 @@ function editLimit(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
   emit('change', { name, amount, isOwn: row.own_limits.includes(name), community: row });
 }
 
-const { sending, problem, send } = useForm();
 const sheetPath = computed(() => `/api/v1/system/usage/communities${toQueryString(filters.value)}`);
-const saveSpreadsheet = (): Promise<void> =>
-  send(() => saveSheet(sheetPath.value, `${t(TEXTS.communities)} ${month.value}`));
+const [saveSpreadsheet, { sending, problem }] = useAction(() =>
+  saveSheet(sheetPath.value, `${t(TEXTS.communities)} ${month.value}`),
+);
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Sets one limit for the whole service or for one community. */
 import { computed, ref } from 'vue';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
@@ -28,19 +28,17 @@ const heading = computed(() => {
     ? TEXTS.changeFiles(limit.community.name)
     : TEXTS.changeMessages(limit.community.name);
 });
-const { sending, problem, wrong, key, send } = useForm();
 
 /** Omitting the amount resets the limit to its default. */
-const save = (amount?: number): Promise<void> =>
-  send(async () => {
-    const body = {
-      limit: limit.name,
-      ...(limit.community && { community: limit.community.id }),
-      ...(amount !== undefined && { amount }),
-    };
-    await api.POST('/api/v1/system/limits', { params: { header: key(body) }, body });
-    emit('saved');
-  });
+const [save, { sending, problem, wrong, key }] = useAction(async (amount?: number) => {
+  const body = {
+    limit: limit.name,
+    ...(limit.community && { community: limit.community.id }),
+    ...(amount !== undefined && { amount }),
+  };
+  await api.POST('/api/v1/system/limits', { params: { header: key(body) }, body });
+  emit('saved');
+});
 
 async function submit(): Promise<void> {
   const digits = amountText.value.normalize('NFKC').replace(/[\s,]/g, '');

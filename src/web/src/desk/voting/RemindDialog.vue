@@ -3,11 +3,11 @@
 import { MessageSquareText } from 'lucide';
 import { ref } from 'vue';
 import { people } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import SelectField from '../../base/parts/SelectField.vue';
 import { sendsNotices } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
@@ -26,14 +26,12 @@ const selectedIndex = ref(
   stairs.findIndex(({ building, stair }) => building === suggested.building && stair === suggested.stair),
 );
 
-const { sending, problem, send } = useForm();
-const remind = (): Promise<void> =>
-  send(async () => {
-    const { building, stair } = stairs[selectedIndex.value] ?? suggested;
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', { params, body: { building, stair } });
-    tell(TEXTS.reminded);
-    emit('done');
-  });
+const [remind, { sending, problem }] = useAction(async () => {
+  const { building, stair } = stairs[selectedIndex.value] ?? suggested;
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', { params, body: { building, stair } });
+  tell(TEXTS.reminded);
+  emit('done');
+});
 </script>
 
 <template>

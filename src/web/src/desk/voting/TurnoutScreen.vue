@@ -4,7 +4,6 @@ import { CalendarPlus, DoorOpen, Download, RefreshCw, Table2 } from 'lucide';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { area } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -13,6 +12,7 @@ import { useQuery } from '../../base/query.ts';
 import { hasSms, serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
+import { useAction } from '../action.ts';
 import { deadline, moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
@@ -86,9 +86,9 @@ const isOpen = computed(() => turnoutQuery.value?.progress.timeline.state === 'o
 /** Canvassers see figures only for their own buildings. */
 const seesOnlyOwnBuildings = computed(() => !hasRole('chair', 'member', 'supervisor', 'teller'));
 
-const { sending, problem, send } = useForm();
-const save = (): Promise<void> =>
-  send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, t(TEXTS.turnout)));
+const [save, { sending, problem }] = useAction(() =>
+  saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, t(TEXTS.turnout)),
+);
 
 // A task can link here with `?extend` to open the dialog.
 const isExtending = ref('extend' in useRoute().query);

@@ -2,10 +2,10 @@
 /** Sets up an authenticator app, and then shows its recovery codes once. */
 import { reactive, ref } from 'vue';
 import CodeField from '../../../base/CodeField.vue';
-import { useForm } from '../../../base/form.ts';
 import QrCode from '../../../base/QrCode.vue';
 import { useQuery } from '../../../base/query.ts';
 import { t } from '../../../i18n/index.ts';
+import { useAction } from '../../action.ts';
 import { api } from '../../client.ts';
 import CopyButton from '../../parts/CopyButton.vue';
 import DialogFrame from '../../parts/DialogFrame.vue';
@@ -25,19 +25,16 @@ const groupedKey = appKey.replace(/.{4}(?=.)/g, '$& ');
 const appCode = ref('');
 const credentials = reactive({ password: '', code: '' });
 const recoveryCodes = ref('');
-const { sending, problem, wrong, key, send } = useForm();
-
-const add = (): Promise<void> =>
-  send(async () => {
-    const body = {
-      key: appKey,
-      app_code: appCode.value,
-      password: credentials.password,
-      ...(factor === 'sms' && { code: credentials.code }),
-    };
-    const added = await api.POST('/api/v1/me/authenticator', { params: { header: key(appKey) }, body });
-    recoveryCodes.value = added.recovery_codes.join('\n');
-  });
+const [add, { sending, problem, wrong, key }] = useAction(async () => {
+  const body = {
+    key: appKey,
+    app_code: appCode.value,
+    password: credentials.password,
+    ...(factor === 'sms' && { code: credentials.code }),
+  };
+  const added = await api.POST('/api/v1/me/authenticator', { params: { header: key(appKey) }, body });
+  recoveryCodes.value = added.recovery_codes.join('\n');
+});
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Asks whether owners with the same name and no ID number are the same person. */
 import { computed, reactive, ref } from 'vue';
-import { useForm } from '../../../base/form.ts';
 import AskedPart from '../../../base/parts/AskedPart.vue';
 import { orNone, useQuery } from '../../../base/query.ts';
 import { t, type Bilingual } from '../../../i18n/index.ts';
+import { useAction } from '../../action.ts';
 import { useCommunity } from '../../parts/place.ts';
 import NextTaskLink from '../../today/NextTaskLink.vue';
 import { tell } from '../../told.ts';
@@ -67,18 +67,16 @@ async function reload(): Promise<void> {
   }
 }
 
-const { sending, problem, send } = useForm();
-const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
-  send(async () => {
-    try {
-      await saveAnswers(community, rollQuery.value?.base ?? '', all);
-    } finally {
-      // Even after an error, a colleague or an earlier batch may have changed the roll.
-      await reload();
-    }
-    await loadWork();
-    tell(message);
-  });
+const [save, { sending, problem }] = useAction(async (all: readonly Answer[], message: Bilingual) => {
+  try {
+    await saveAnswers(community, rollQuery.value?.base ?? '', all);
+  } finally {
+    // Even after an error, a colleague or an earlier batch may have changed the roll.
+    await reload();
+  }
+  await loadWork();
+  tell(message);
+});
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The form for the official totals. It never suggests the roll's own figures, which would always match. */
 import { reactive } from 'vue';
-import { useForm } from '../../../base/form.ts';
 import FormProblem from '../../../base/parts/FormProblem.vue';
 import TextField from '../../../base/parts/TextField.vue';
 import type { Schema } from '../../../base/query.ts';
 import { parseArea, parseCount } from '../../../community/petitions/parse-numbers.ts';
 import { t } from '../../../i18n/index.ts';
+import { useAction } from '../../action.ts';
 import { api } from '../../client.ts';
 import { tell } from '../../told.ts';
 import { loadWork } from '../../work.ts';
@@ -25,21 +25,19 @@ const fields = reactive({
   source: official?.source ?? '',
 });
 
-const { sending, problem, wrong, send } = useForm();
-const save = (): Promise<void> =>
-  send(async () => {
-    // An unreadable number is sent as 0, so that the server reports an error for its field.
-    const body = {
-      units: parseCount(fields.units) ?? 0,
-      area_centi_m2: parseArea(fields.area) ?? 0,
-      source: fields.source,
-    };
-    await api.PUT('/api/v1/communities/{community}/roll/official-totals', { params: { path: { community } }, body });
+const [save, { sending, problem, wrong }] = useAction(async () => {
+  // An unreadable number is sent as 0, so that the server reports an error for its field.
+  const body = {
+    units: parseCount(fields.units) ?? 0,
+    area_centi_m2: parseArea(fields.area) ?? 0,
+    source: fields.source,
+  };
+  await api.PUT('/api/v1/communities/{community}/roll/official-totals', { params: { path: { community } }, body });
 
-    tell(TEXTS.saved);
-    emit('saved');
-    await loadWork();
-  });
+  tell(TEXTS.saved);
+  emit('saved');
+  await loadWork();
+});
 </script>
 
 <template>
