@@ -2,14 +2,15 @@
 /** Shows a supervisor when and how the disputed ballots were cast. Each request is recorded in the audit log. */
 import { shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { hasSignedBallots } from '../ballot-kind.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
+import TableHead from '../parts/TableHead.vue';
 
 const { community, poll, objection } = defineProps<{ community: string; poll: string; objection: number }>();
 type Ballot = Schema<'ObjectedBallot'>;
@@ -54,15 +55,13 @@ const LEVELS: Readonly<Record<Ballot['level'], Bilingual>> = {
 };
 
 const voters = shallowRef<readonly Schema<'ObjectedVoter'>[]>();
-const { sending, problem, send } = useForm();
-const load = (): Promise<void> =>
-  send(async () => {
-    const params = { path: { community, poll, objection } };
-    const flat = await api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', {
-      params,
-    });
-    voters.value = flat.voters;
+const [load, { sending, problem }] = useAction(async () => {
+  const params = { path: { community, poll, objection } };
+  const flat = await api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', {
+    params,
   });
+  voters.value = flat.voters;
+});
 const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${t(TEXTS.file)}.txt`);
 </script>
 
@@ -78,17 +77,7 @@ const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `$
       <h3>{{ voter.units.map((unit) => t(room(unit))).join(' · ') }} · <span lang="zh-CN">{{ voter.name }}</span></h3>
       <p v-if="ballots.length === 0">{{ t(TEXTS.none) }}</p>
       <table v-else class="list">
-        <thead>
-          <tr>
-            <th
-              v-for="column in [TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]"
-              :key="column.en"
-              scope="col"
-            >
-              {{ t(column) }}
-            </th>
-          </tr>
-        </thead>
+        <TableHead :headings="[TEXTS.time, TEXTS.channel, TEXTS.level, TEXTS.witness, TEXTS.state]" />
         <tbody>
           <tr v-for="(ballot, index) in ballots" :key="index">
             <td>{{ t(moment(ballot.at)) }}</td>

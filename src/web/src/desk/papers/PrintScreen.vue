@@ -2,11 +2,11 @@
 /** Records the hand-out of paper ballots, and reprints damaged ones. */
 import { computed, ref, shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
-import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
+import { useAction } from '../action.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
@@ -23,22 +23,20 @@ import { PRINT_TEXTS } from './print-words.ts';
 import { STATES, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const { params, asked, isTeller } = usePapers(community, poll);
+const path = { community, poll };
+const { asked, isTeller } = usePapers(community, poll);
 const canIssue = computed(() => ['announced', 'open'].includes(asked.value?.details.state ?? ''));
 
 const sheet = shallowRef<string>();
 const isListOpen = ref(false);
 const handOutCount = ref(0);
-const { sending, problem, send } = useForm();
-
-const reprint = (number: number): Promise<void> =>
-  send(async () => {
-    sheet.value = await readBallots(params.path, { number });
-  });
+const [reprint, { sending, problem }] = useAction(async (number: number) => {
+  sheet.value = await readBallots(path, { number });
+});
 
 const loadPage = ({ q, cursor }: ListQuery) =>
   api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
-    params: { ...params, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
+    params: { path, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
   });
 </script>
 

@@ -8,10 +8,12 @@ import { computed, defineAsyncComponent } from 'vue';
 import { people } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { asRefused, useQuery, type Schema } from '../../base/query.ts';
+import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
+import TableHead from '../parts/TableHead.vue';
+import { unlessRefused } from '../parts/unless-refused.ts';
 import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
 import { mayOpen } from '../screens.ts';
@@ -37,12 +39,8 @@ const { communityWork, poll } = defineProps<{ communityWork: Schema<'CommunityWo
 if (communityWork.polls.length > 1) choosePlace(communityWork.community, poll.poll);
 
 async function readVisibleStairs(): Promise<Schema<'OfStair'>[]> {
-  try {
-    return (await readTurnout(communityWork.community, poll.poll)).stairs;
-  } catch (reason) {
-    if (['participation_hidden', 'not_serving'].includes(asRefused(reason).code)) return [];
-    throw reason;
-  }
+  const request = readTurnout(communityWork.community, poll.poll);
+  return (await unlessRefused(request, 'participation_hidden', 'not_serving'))?.stairs ?? [];
 }
 
 const pollQuery = useQuery(async () => {
@@ -109,12 +107,7 @@ const verdict = computed(() => {
         <p v-if="verdict"><b>{{ t(verdict.headline) }}</b></p>
         <template #beside>
           <table v-if="priorityStairwells.length > 0" class="first-stairs minor">
-            <thead>
-              <tr>
-                <th scope="col">{{ t(TEXTS.goHere) }}</th>
-                <th scope="col">{{ t(TEXTS.notVoted) }}</th>
-              </tr>
-            </thead>
+            <TableHead :headings="[TEXTS.goHere, TEXTS.notVoted]" />
             <tbody>
               <tr v-for="stair in priorityStairwells" :key="nameStair(stair).zh">
                 <th scope="row">{{ t(nameStair(stair)) }}</th>
