@@ -1,6 +1,8 @@
 //! Turns a handler's attributes into a constant `Endpoint`. A constant compiles much faster than
 //! the builder calls that `#[utoipa::path]` generates.
 
+use std::collections::HashSet;
+
 use proc_macro2::TokenStream;
 use quote::quote;
 use syn::parse::{Parse, ParseStream};
@@ -47,8 +49,18 @@ pub(crate) fn expand(route: MethodAndPath, mut handler: ItemFn) -> Result<TokenS
     let mut doc_lines = Vec::new();
     let mut headers = Vec::new();
     let mut responses = Vec::new();
+    let mut declared = HashSet::new();
     for attribute in std::mem::take(&mut handler.attrs) {
-        match attribute.path().get_ident().map(Ident::to_string).as_deref() {
+        let mut declare_once = |what: String| {
+            let error = Error::new_spanned(&attribute, format!("the route already has {what}"));
+            if declared.insert(what) { Ok(()) } else { Err(error) }
+        };
+        let kind = attribute.path().get_ident().map(Ident::to_string);
+        if let Some(kind @ ("operation_id" | "tag" | "accepts")) = kind.as_deref() {
+            declare_once(format!("`#[{kind}]`"))?;
+        }
+
+        match kind.as_deref() {
             Some("operation_id") => operation_id = read_value(&attribute)?,
             Some("tag") => {
                 let name = read_value(&attribute)?;
@@ -57,7 +69,11 @@ pub(crate) fn expand(route: MethodAndPath, mut handler: ItemFn) -> Result<TokenS
             Some("accepts") => body = attribute.parse_args_with(parse_body)?,
             Some("header") => headers.push(read_header(&attribute, true)?),
             Some("optional_header") => headers.push(read_header(&attribute, false)?),
-            Some("responds") => responses.push(attribute.parse_args_with(parse_response)?),
+            Some("responds") => {
+                let (status, response) = attribute.parse_args_with(parse_response)?;
+                declare_once(format!("the status {status}"))?;
+                responses.push(response);
+            }
             Some("doc") => {
                 doc_lines.push(read_value(&attribute)?);
                 handler.attrs.push(attribute);
@@ -130,7 +146,7 @@ fn parse_body(input: ParseStream<'_>) -> Result<TokenStream> {
     Ok(quote!(Some(endpoint::RequestBody::Json(#schema))))
 }
 
-fn parse_response(input: ParseStream<'_>) -> Result<TokenStream> {
+fn parse_response(input: ParseStream<'_>) -> Result<(u16, TokenStream)> {
     let status: LitInt = input.parse()?;
     expect_comma_or_end(input)?;
     let description: LitStr = input.parse()?;
@@ -153,7 +169,7 @@ fn parse_response(input: ParseStream<'_>) -> Result<TokenStream> {
         expect_comma_or_end(input)?;
     }
 
-    Ok(quote! {
+    let response = quote! {
         endpoint::Success {
             status: #status,
             description: #description,
@@ -161,7 +177,8 @@ fn parse_response(input: ParseStream<'_>) -> Result<TokenStream> {
             media_types: &[#(#media_types),*],
             headers: &[#headers],
         }
-    })
+    };
+    Ok((status.base10_parse()?, response))
 }
 
 fn parse_schema(input: ParseStream<'_>) -> Result<TokenStream> {
