@@ -98,14 +98,15 @@ pub fn build_router() -> Router {
     router
 }
 
-/// Builds the OpenAPI document from the handlers' annotations, before the shared parts are added.
+/// Builds an OpenAPI document that has only the paths, without schemas and shared parts.
 fn describe_routes() -> OpenApi {
-    build_router().add_to_openapi(document::base())
+    build_router().describe(&mut Vec::new())
 }
 
 fn full_document() -> Result<OpenApi, String> {
-    build_router().check_schema_names()?;
-    document::finish_document(describe_routes())
+    let mut schemas = Vec::new();
+    let paths = build_router().describe(&mut schemas);
+    document::finish_document(paths, schemas)
 }
 
 fn election_document() -> Result<serde_json::Value, String> {

@@ -145,37 +145,21 @@ impl Router {
         });
     }
 
-    /// Adds the paths and schemas of the routes to `document` and returns it.
-    pub fn add_to_openapi(&self, mut document: OpenApi) -> OpenApi {
-        let mut schemas = Vec::new();
+    /// Returns a document with the paths of the routes, and collects the schemas that they refer to.
+    pub fn describe(&self, schemas: &mut Schemas) -> OpenApi {
+        let mut document = document::base();
         for route in &self.routes {
             let Some(description) = &route.description else { continue };
 
             let item = document.paths.paths.entry(route.path.clone()).or_default();
             for (method, slot) in document::operation_slots(item) {
                 if method == route.method {
-                    *slot = Some(description.describe(&mut schemas));
+                    *slot = Some(description.describe(schemas));
                 }
             }
         }
 
-        document.components.get_or_insert_default().schemas.extend(schemas);
         document
-    }
-
-    /// Fails if two different schemas have the same name, because the document would keep only one.
-    pub fn check_schema_names(&self) -> Result<(), String> {
-        let mut schemas =
-            Schemas::from_iter(document::base().components.unwrap_or_default().schemas);
-        for description in self.routes.iter().filter_map(|route| route.description.as_ref()) {
-            description.describe(&mut schemas);
-        }
-
-        schemas.sort_by(|(one, _), (other, _)| one.cmp(other));
-        match schemas.array_windows().find(|[one, other]| one.0 == other.0 && one.1 != other.1) {
-            Some([(name, _), _]) => Err(format!("two different schemas are called {name}")),
-            None => Ok(()),
-        }
     }
 
     /// Method and path of each route.
@@ -243,11 +227,15 @@ mod tests {
 
     #[test]
     fn two_schemas_cannot_share_a_name() {
+        let find_error = |router: &Router| {
+            let mut schemas = Vec::new();
+            document::finish_document(router.describe(&mut schemas), schemas).err()
+        };
         let mut router = Router::default();
-        assert_eq!(router.check_schema_names(), Ok(()));
+        assert_eq!(find_error(&router), None);
 
         add_routes!(router, "tests", { show_namesake: Public });
-        let error = router.check_schema_names().unwrap_err();
+        let error = find_error(&router).unwrap();
         assert_eq!(error, "two different schemas are called Problem");
     }
 }

@@ -25,7 +25,7 @@ use utoipa::openapi::{
 
 pub use self::arguments::{Argument, Inputs};
 pub(super) use self::election::includes as is_election_operation;
-use self::endpoint::{Endpoint, describe_file};
+use self::endpoint::{Endpoint, Schemas, describe_file};
 use self::examples::Examples;
 pub use self::layout::to_readable_yaml;
 pub use self::specifications::SPECIFICATIONS;
@@ -182,14 +182,15 @@ fn stores_visitors_reply(path: &str, operation: &Operation) -> bool {
     path.starts_with("/api/v1/public/") && has_json_body && !is_idempotent
 }
 
-/// Adds the parts that all routes have in common.
-pub fn finish_document(mut document: Document) -> Result<Document, String> {
+/// Adds the routes' schemas, and the parts that all routes have in common.
+pub fn finish_document(mut document: Document, schemas: Schemas) -> Result<Document, String> {
     credentials::add_schemes(&mut document);
 
     let examples = Examples::load()?;
     let components = document.components.get_or_insert_default();
     errors::add_common_responses(components, &examples);
-    names::name_composed_variants(components);
+    names::add_schemas(components, schemas)?;
+    names::name_composed_variants(components)?;
 
     for item in document.paths.paths.values_mut() {
         for (_, slot) in operation_slots(item) {
