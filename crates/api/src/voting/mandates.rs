@@ -27,8 +27,6 @@ pub(crate) fn routes(router: &mut Router) {
 /// Path parameters of an authorisation.
 #[path_params]
 struct MandatePath {
-    /// The poll's id.
-    poll: PollId,
     /// The authorisation's id.
     mandate: MandateId,
 }
@@ -239,13 +237,8 @@ fn list_mandates(
 /// accepted once a scan of the authorisation is uploaded.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/mandates")]
 #[responds(201, "Recorded", MandateView)]
-fn record_mandate(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewMandate>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn record_mandate(call: StaffCall, body: Body<NewMandate>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let mandate = mandates::record(ctx, access, &poll, body.read()?.try_into()?)?;
         reply::json(201, &MandateView::from(mandate))
     })
@@ -258,8 +251,7 @@ fn record_mandate(
 #[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}")]
 #[responds(204, "Withdrawn")]
 fn withdraw_mandate(call: StaffCall, path: PathParams<MandatePath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         mandates::withdraw(ctx, access, &poll, &path.mandate)?;
         Ok(reply::no_content())
     })

@@ -1,7 +1,6 @@
 //! The second review of changes of owners that were made after a poll's roll was frozen.
 
 use yepiao_flows::voting::balloting::late_owners::{self, WaitingChange};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::claims::{SecondReview, SecondVerdict};
 use yepiao_server::views::rolls::Address;
@@ -47,10 +46,8 @@ struct OwnerChangeReview {
 /// one. The access is recorded in the audit log.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/owner-changes/look")]
 #[responds(200, "The waiting changes", OwnerChanges)]
-fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn list_owner_changes(call: StaffCall) -> PendingAnswer {
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let to_view = |waiting: WaitingChange| OwnerChange {
             review: SecondReview::new(&waiting.change, &access.caller().account),
             unit: waiting.change.row.address().into(),
@@ -69,13 +66,8 @@ fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 /// is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/owner-changes/review")]
 #[responds(204, "Recorded")]
-fn review_owner_change(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<OwnerChangeReview>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn review_owner_change(call: StaffCall, body: Body<OwnerChangeReview>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let OwnerChangeReview { change, verdict } = body.read()?;
 
         late_owners::review_change(ctx, access, &poll, &change, verdict.into())?;

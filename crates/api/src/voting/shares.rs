@@ -87,13 +87,8 @@ fn list_public_shares(
 /// For a draft poll, the shares are calculated from the latest version of the roll.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares")]
 #[responds(200, "A page, by building, stairwell and room", Shares)]
-fn list_shares(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    page: QueryParams<PageQuery>,
-) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn list_shares(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let skip: usize = parse_cursor_key(&after, 0)?;
@@ -106,14 +101,9 @@ fn list_shares(
 /// Get the table of shares as a printable page.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares/sheet")]
 #[responds(200, "HTML", "text/html")]
-fn print_shares(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<FinalSumQuery>,
-) -> PendingAnswer {
+fn print_shares(call: StaffCall, query: QueryParams<FinalSumQuery>) -> PendingAnswer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, _, poll| {
         let table = load_table(ctx, &poll, &query)?;
         Ok(reply::page(&render_share_sheet(ctx, &service, &poll, &table)?.to_html()))
     })
@@ -126,13 +116,8 @@ fn print_shares(
     "A spreadsheet",
     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )]
-async fn export_shares(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<FinalSumQuery>,
-) -> Answer {
-    let pending = call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+async fn export_shares(call: StaffCall, query: QueryParams<FinalSumQuery>) -> Answer {
+    let pending = call.query_value_with_poll(move |ctx, _, poll| {
         let table = load_table(ctx, &poll, &query)?;
         Ok(build_workbook(&table).map_err(write_error)?)
     });

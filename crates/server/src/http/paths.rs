@@ -1,6 +1,7 @@
 //! Path parameters that many routes share.
 
 use yepiao_election::roll::UnitAddress;
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_macros::path_params;
 use yepiao_store::ids::{CommunityId, OfficeId, PollId};
 
@@ -60,6 +61,11 @@ impl FlatPath {
             room: read(&self.room),
         }
     }
+}
+
+/// The path at which staff can read a poll.
+pub fn build_poll_link(poll: &Poll) -> String {
+    format!("/api/v1/communities/{}/polls/{}", poll.row.community_id, poll.row.id)
 }
 
 /// The path at which a flat can be read, saved and removed.

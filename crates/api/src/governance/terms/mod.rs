@@ -18,6 +18,7 @@ use yepiao_flows::governance::terms::{self, CommitteePollRequest, NewMember, Sub
 use yepiao_flows::voting::convening::polls::VotingMethod;
 use yepiao_flows::{Context, Error, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::http::reply;
 use yepiao_server::prelude::{convert, path_params, request, response, route};
 use yepiao_server::views::agenda::{Annex, convert_all};
@@ -27,13 +28,11 @@ use yepiao_server::{
     Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Rfc3339,
     Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
-use yepiao_store::ids::{AccountId, CommunityId, TermId};
+use yepiao_store::ids::{AccountId, TermId};
 
 /// Path parameters of a term.
 #[path_params]
 struct TermPath {
-    /// The community's id.
-    community: CommunityId,
     /// The term's id.
     term: TermId,
 }
@@ -487,7 +486,6 @@ fn begin_poll(
         };
 
         let poll = terms::create_poll_draft(ctx, access, &stored_term, poll_request, method)?;
-        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
-        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", build_poll_link(&poll)))
     })
 }

@@ -72,8 +72,6 @@ struct Trackers {
 /// Path parameters of a voter.
 #[path_params]
 struct VoterBallotPath {
-    /// The poll's id.
-    poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }
@@ -214,8 +212,7 @@ fn void_ballot(
     path: PathParams<VoterBallotPath>,
     body: Body<VoidBallotBody>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let index = void::void(ctx, access, &poll, path.number, &body.read()?.reason)?;
         reply::json(200, &VoidedBallot { index })
     })

@@ -1,7 +1,6 @@
 //! Reminders by SMS (催票).
 
 use yepiao_flows::voting::balloting::casting::reminders;
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 
 use crate::voting::casting::sessions::SessionBody;
@@ -78,13 +77,8 @@ async fn request_reminder(
 /// between 21:00 and 08:00. The response does not reveal the recipients.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/reminders")]
 #[responds(202, "Queued", StairReminder)]
-fn remind_stair(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewStairReminder>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn remind_stair(call: StaffCall, body: Body<NewStairReminder>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewStairReminder { building, stair } = body.read()?;
         let reminder = reminders::remind_stair(ctx, access, &poll, building, stair)?;
         reply::json(202, &StairReminder::from(reminder))
@@ -94,9 +88,8 @@ fn remind_stair(
 /// List the reminders sent to whole stairwells, and count the reminders that voters requested.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/reminders")]
 #[responds(200, "The reminders", ReminderSummary)]
-fn list_reminders(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn list_reminders(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let (requested, stairs) = reminders::reminder_summary(ctx, access, &poll)?;
         let stairs = stairs.into_iter().map(StairReminder::from).collect();
         reply::json(200, &ReminderSummary { requested, stairs })

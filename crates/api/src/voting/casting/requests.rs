@@ -3,15 +3,12 @@
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::balloting::casting::callbacks::{self, Callback};
 use yepiao_flows::voting::balloting::casting::requests::{self, RequestKind, Way};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::LiveMethod;
 
 /// Path parameters of a voter's request.
 #[path_params]
 struct VoterRequestPath {
-    /// The poll's id.
-    poll: PollId,
     /// The request's id.
     request: VoterRequestId,
 }
@@ -113,9 +110,7 @@ fn approve_address(
     path: PathParams<VoterRequestPath>,
     body: Body<AddressApproval>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let AddressApproval { address, method } = body.read()?;
         callbacks::approve_address(ctx, access, &poll, &path.request, &address, method.into())?;
         Ok(reply::no_content())
@@ -128,9 +123,7 @@ fn approve_address(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look")]
 #[responds(200, "The numbers", RequestCallbacks)]
 async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
-    let response = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    let response = call.write_value_with_poll(move |ctx, access, poll| {
         let contacts = callbacks::load_and_log_access(ctx, access, &poll, &path.request)?;
         let view = RequestCallbacks {
             callbacks: contacts.callbacks.into_iter().map(RequestCallback::from).collect(),
@@ -148,8 +141,7 @@ async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> 
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done")]
 #[responds(204, "Done")]
 fn finish_request(call: StaffCall, path: PathParams<VoterRequestPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         requests::mark_done(ctx, access, &poll, &path.request)?;
         Ok(reply::no_content())
     })

@@ -7,7 +7,6 @@ use yepiao_election::certificate::public::AreaCheck;
 use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
 use yepiao_election::record::Edition;
 use yepiao_election::rules::Identification;
-use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::convening::polls::signed_result::{ItemTotals, parse_payload};
 use yepiao_flows::voting::results::counting::{self, CertifiedResult};
 use yepiao_flows::voting::results::disclosure::{self, caveats, second_tally};
@@ -301,14 +300,11 @@ async fn show_exact_result(
     path: PathParams<PollPath>,
     query: QueryParams<VersionQuery>,
 ) -> Answer {
-    let id = path.poll.clone();
-    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &id).map(drop)?)).await?;
+    call.check_poll_access().await?;
     refresh_record(&call, path.poll.clone()).await?;
 
-    let id = path.poll.clone();
-    let pending = call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &id)?;
-        let certified = counting::load_result(ctx, &id, query.version())?;
+    let pending = call.query_value_with_poll(move |ctx, access, poll| {
+        let certified = counting::load_result(ctx, &poll.row.id, query.version())?;
         let figures = Figures::exact(&certified)?;
         let result = PollResult::new(ctx, certified, figures)?;
         Ok((result, exact_figures::is_look_logged(ctx, access, &poll)?))
@@ -316,8 +312,7 @@ async fn show_exact_result(
     let (result, is_logged) = pending.await?;
 
     if !is_logged {
-        let pending = call.write_value(move |ctx, access| {
-            let poll = polls::load(ctx, access, &path.poll)?;
+        let pending = call.write_value_with_poll(move |ctx, access, poll| {
             Ok(exact_figures::log_look(ctx, access, &poll)?)
         });
         pending.await?;

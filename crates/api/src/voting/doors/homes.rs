@@ -194,8 +194,6 @@ struct RecordedDeliveries {
 /// Path parameters of a home.
 #[path_params]
 struct HomePath {
-    /// The poll's id.
-    poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }
@@ -245,9 +243,8 @@ fn list_homes(
 /// Canvassers get only their own buildings.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/homes/summary")]
 #[responds(200, "The counts", HomesSummary)]
-fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn summarise_homes(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let summary = HomeReader::new(ctx, access, &poll)?.summarise(ctx)?;
         let shared_flats = flats::list_shared(ctx, access, &poll)?;
 
@@ -286,14 +283,8 @@ fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 /// delivered the slips can approve these owners afterwards.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/deliveries")]
 #[responds(201, "Recorded", RecordedDeliveries)]
-fn deliver_to_homes(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewDeliveries>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn deliver_to_homes(call: StaffCall, body: Body<NewDeliveries>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewDeliveries { voters, how, by } = body.read()?;
         let rows = deliveries::record_for_voters(ctx, access, &poll, &voters, how, by)?;
         let deliveries = rows.into_iter().map(|row| row.id.into()).collect();
@@ -307,8 +298,7 @@ fn deliver_to_homes(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call")]
 #[responds(200, "The numbers", NumbersToCall)]
 async fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> Answer {
-    let response = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let response = call.write_value_with_poll(move |ctx, access, poll| {
         let phones = homes::look_up_numbers(ctx, access, &poll, path.number)?;
         reply::json(200, &NumbersToCall { phones })
     });

@@ -7,7 +7,6 @@ mod views;
 mod visits;
 
 use yepiao_flows::voting::balloting::doors::photos;
-use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices;
 use yepiao_server::outside::gateway::host;
 use yepiao_server::prelude::*;
@@ -43,13 +42,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// the chair may set the rule.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule")]
 #[responds(204, "Set")]
-fn set_photo_rule(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewPhotoRule>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn set_photo_rule(call: StaffCall, body: Body<NewPhotoRule>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         photos::set_rule(ctx, access, &poll, body.read()?.photo_rule)?;
         Ok(reply::no_content())
     })
@@ -61,10 +55,9 @@ fn set_photo_rule(
 /// frozen and posted like any other notice. Only the preparatory group may do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/doors/notice")]
 #[responds(201, "Drafted", DeliveryNotice)]
-fn draft_delivery_notice(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn draft_delivery_notice(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let draft = notices::draft_delivery_notice(ctx, access, &poll, host(service.public_url()))?;
         reply::json(201, &DeliveryNotice { notice: draft.row.id.into() })
     })

@@ -5,7 +5,6 @@ use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::balloting::doors::homes::{self, HomeReader, HomeState};
 use yepiao_flows::voting::balloting::doors::register;
 use yepiao_flows::voting::balloting::opening::deliveries::Filter;
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print;
 use yepiao_server::render::print::doors::HomeList;
@@ -63,15 +62,13 @@ async fn print_lists(
     state: QueryParams<StateQuery>,
 ) -> Answer {
     let service = call.shared_service();
-    let poll_id = path.poll.clone();
-    let rendering = call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let rendering = call.query_value_with_poll(move |ctx, access, poll| {
         let printed_by = homes::name_exporter(ctx, access)?;
         let reader = HomeReader::new(ctx, access, &poll)?;
         let mut homes = reader.page(ctx, query.selection(), 0, i64::MAX)?;
         homes.retain(|home| state.selects(home.state()));
 
-        let further = FurtherFlats::load(ctx, &path.poll)?;
+        let further = FurtherFlats::load(ctx, &poll.row.id)?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
         let list =
             HomeList { homes: &homes, further: &further, printed_by: &printed_by, at: ctx.now };
@@ -81,7 +78,7 @@ async fn print_lists(
 
     call.write_value(move |ctx, access| {
         let details = [("rows", count.into())];
-        Ok(audit::record_in_community(ctx, access, Action::HomesPrinted, &poll_id, &details)?)
+        Ok(audit::record_in_community(ctx, access, Action::HomesPrinted, &path.poll, &details)?)
     })
     .await?;
     Ok(reply::send(reply::page(&html)))
@@ -93,14 +90,9 @@ async fn print_lists(
 /// The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/doors/register")]
 #[responds(200, "HTML", "text/html")]
-async fn print_register(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<StairQuery>,
-) -> Answer {
+async fn print_register(call: StaffCall, query: QueryParams<StairQuery>) -> Answer {
     let service = call.shared_service();
-    let page = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let page = call.write_value_with_poll(move |ctx, access, poll| {
         let lines = register::read(ctx, access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
         Ok(reply::page(&print::doors::render_register(&frame, &poll, ctx.now, &lines).to_html()))

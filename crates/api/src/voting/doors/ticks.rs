@@ -2,7 +2,6 @@
 
 use yepiao_flows::voting::balloting::doors::flats;
 use yepiao_flows::voting::balloting::doors::ticks::{self, TickEntry, TickStage};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print;
 use yepiao_server::render::print::frame::Frame;
@@ -45,10 +44,8 @@ struct UnmatchedTicks {
 /// held. Those entered during voting cannot be removed once it has ended.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/ticks")]
 #[responds(204, "Entered")]
-fn enter_ticks(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTicks>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn enter_ticks(call: StaffCall, body: Body<NewTicks>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewTicks { building, stair, tick, untick } = body.read()?;
         let tick = tick.into_iter().collect();
         let untick = untick.into_iter().collect();
@@ -62,10 +59,9 @@ fn enter_ticks(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTicks>
 /// It is always blank, and has no names. Canvassers get only their assigned buildings.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/ticks/sheet")]
 #[responds(200, "HTML", "text/html")]
-fn print_tick_list(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn print_tick_list(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, access, poll| {
         let flats = flats::list_visible(ctx, access, &poll)?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
         Ok(reply::page(&print::doors::render_tick_list(&frame, &flats, poll.ballot()).to_html()))
@@ -77,10 +73,8 @@ fn print_tick_list(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 /// The result discloses their number. Only tellers and the chair may see the list.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/ticks/unmatched")]
 #[responds(200, "The flats", UnmatchedTicks)]
-fn list_unmatched_ticks(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn list_unmatched_ticks(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let flats =
             ticks::list_unmatched_flats(ctx, access, &poll)?.iter().map(FlatView::from).collect();
         reply::json(200, &UnmatchedTicks { stage: ticks::find_stage(ctx, &poll)?, flats })

@@ -8,7 +8,6 @@ use yepiao_flows::base::files;
 use yepiao_flows::voting::balloting::doors::homes::HomeReader;
 use yepiao_flows::voting::balloting::doors::photos;
 use yepiao_flows::voting::balloting::doors::visits::{self, Recipient, VisitReport};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
@@ -88,8 +87,6 @@ impl NewVisit {
 /// Path parameters of a visit.
 #[path_params]
 struct VisitPath {
-    /// The poll's id.
-    poll: PollId,
     /// The visit's id.
     visit: VisitId,
 }
@@ -110,17 +107,9 @@ pub(super) fn routes(router: &mut Router) {
 /// may canvassers for their own buildings.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/visits")]
 #[responds(200, "The updated home", HomeView)]
-async fn record_visit(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewVisit, LARGE_BODY_LIMIT>,
-) -> Answer {
-    let path_copy = path.clone();
+async fn record_visit(call: StaffCall, body: Body<NewVisit, LARGE_BODY_LIMIT>) -> Answer {
     let raw = body.raw_bytes();
-    let parsed = call.query_value(move |ctx, access| {
-        polls::load(ctx, access, &path_copy.poll)?;
-        Ok(body.read()?.parse()?)
-    });
+    let parsed = call.query_value_with_poll(move |_, _, _| Ok(body.read()?.parse()?));
     let (report, photo) = parsed.await?;
 
     let photo = match photo {
@@ -129,8 +118,7 @@ async fn record_visit(
         None => None,
     };
 
-    call.write(raw, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(raw, move |ctx, access, poll| {
         let household = visits::record(ctx, access, &poll, &report, photo.as_ref())?;
         let home = HomeReader::new(ctx, access, &poll)?.describe(ctx, household)?;
         reply::json(200, &HomeView::from(home))
@@ -146,8 +134,7 @@ async fn record_visit(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back")]
 #[responds(200, "The updated home", HomeView)]
 fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         let household = visits::withdraw(ctx, access, &poll, &path.visit)?;
         let home = HomeReader::new(ctx, access, &poll)?.describe(ctx, household)?;
         reply::json(200, &HomeView::from(home))
@@ -161,8 +148,7 @@ fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo")]
 #[responds(200, "The photo", "image/jpeg")]
 async fn show_visit_photo(call: StaffCall, path: PathParams<VisitPath>) -> Answer {
-    let photo = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let photo = call.write_value_with_poll(move |ctx, access, poll| {
         Ok(photos::open(ctx, access, &poll, &path.visit)?)
     });
     let photo = photo.await?;

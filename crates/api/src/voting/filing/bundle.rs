@@ -53,14 +53,13 @@ pub(super) fn routes(router: &mut Router) {
 /// personal data.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/filing/bundle")]
 #[responds(200, "A ZIP archive", "application/zip")]
-async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer {
-    let pending = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-        counting::certified_result(ctx, &path.poll)?;
+async fn download_bundle(call: StaffCall) -> Answer {
+    let pending = call.write_value_with_poll(move |ctx, access, poll| {
+        counting::certified_result(ctx, &poll.row.id)?;
         exact_figures::check_may_see_totals(ctx, access, &poll)?;
         let edition = counting::public_edition(ctx, &poll)?;
 
-        audit::record_in_community(ctx, access, Action::FilingExported, &path.poll, &[])?;
+        audit::record_in_community(ctx, access, Action::FilingExported, &poll.row.id, &[])?;
         let deliveries =
             register::read(ctx, access, &poll, Filter { building: None, stair: None })?;
         Ok((access.clone(), poll, edition, deliveries))

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use actix_web::web::{Bytes, Payload};
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::convening::{chronology, documents, polls};
+use yepiao_flows::voting::convening::{chronology, documents};
 use yepiao_flows::voting::reports::filing::Revisions;
 use yepiao_flows::voting::reports::folders::{self, Operation};
 use yepiao_server::Callers;
@@ -33,8 +33,6 @@ pub(super) fn routes(router: &mut Router) {
 /// Path parameters of a folder.
 #[path_params]
 struct FolderPath {
-    /// The poll's id.
-    poll: PollId,
     /// The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
     /// signature list, or the `key` of a checklist item. For files that contain several of the
     /// standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
@@ -44,8 +42,6 @@ struct FolderPath {
 /// Path parameters of a document.
 #[path_params]
 struct DocumentPath {
-    /// The poll's id.
-    poll: PollId,
     /// The folder's name.
     folder: String,
     /// The document's id.
@@ -103,8 +99,7 @@ struct PollFolder {
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}")]
 #[responds(200, "Oldest first", PollFolder)]
 fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, access, poll| {
         folders::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
 
         let revisions = Revisions::load(ctx, &poll)?;
@@ -135,15 +130,13 @@ fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswe
 #[responds(201, "Stored", PollDocument)]
 async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
-    call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path_copy.poll)?;
+    call.query_value_with_poll(move |ctx, access, poll| {
         Ok(folders::check_access(ctx, access, &poll, &path_copy.folder, Operation::Add)?)
     })
     .await?;
 
     let upload = call.receive_upload(payload, files::Kind::Document).await?;
-    call.write(Bytes::from(upload.digest()), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(Bytes::from(upload.digest()), move |ctx, access, poll| {
         let file = folders::add(ctx, access, &poll, &path.folder, &upload)?;
 
         let revisions = Revisions::load(ctx, &poll)?;
@@ -159,14 +152,13 @@ async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Pa
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
 #[responds(200, "The file", "image/jpeg", "application/pdf")]
 async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> Answer {
-    let pending = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let pending = call.write_value_with_poll(move |ctx, access, poll| {
         folders::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
         let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
 
         let details =
             [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
-        audit::record_in_community(ctx, access, Action::LookedAtDocument, &path.poll, &details)?;
+        audit::record_in_community(ctx, access, Action::LookedAtDocument, &poll.row.id, &details)?;
         Ok(document)
     });
 
@@ -180,8 +172,7 @@ async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> A
 #[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}")]
 #[responds(204, "Deleted")]
 fn remove_document(call: StaffCall, path: PathParams<DocumentPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         folders::remove(ctx, access, &poll, &path.folder, &path.file)?;
         Ok(reply::no_content())
     })

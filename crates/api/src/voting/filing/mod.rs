@@ -8,9 +8,9 @@ use std::collections::HashSet;
 
 use yepiao_assembly::filing::holds;
 use yepiao_flows::FieldError;
+use yepiao_flows::voting::convening::chronology;
 use yepiao_flows::voting::convening::documents::{list_all, list_folders_of};
 use yepiao_flows::voting::convening::memos::Memo;
-use yepiao_flows::voting::convening::{chronology, polls};
 use yepiao_flows::voting::guidance::filing_steps;
 use yepiao_flows::voting::reports::filing::{
     self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions,
@@ -46,8 +46,6 @@ pub(crate) fn routes(router: &mut Router) {
 /// Path parameters of a recorded contact with the filing office.
 #[path_params]
 struct OfficeContactPath {
-    /// The poll's id.
-    poll: PollId,
     /// The id of the recorded contact with the filing office.
     dealing: MemoId,
 }
@@ -182,9 +180,8 @@ impl OfficeContactView {
 /// Only the preparatory group and supervisors may do this.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/filing")]
 #[responds(200, "The filing", Filing)]
-fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_filing(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
         let revisions = Revisions::load(ctx, &poll)?;
 
         let mut checklist = Vec::new();
@@ -255,14 +252,9 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[route(PUT, "/api/v1/communities/{community}/polls/{poll}/filing/minutes")]
 #[header("If-Match", "The filing's `minutes_version`, in quotes")]
 #[responds(204, "Stored")]
-fn write_minutes(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<Minutes>,
-) -> PendingAnswer {
+fn write_minutes(call: StaffCall, body: Body<Minutes>) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let version = version?;
         let Minutes { host, recorder, guests, remarks } = body.read()?;
         let minutes = filing::Minutes { host, recorder, guests, remarks };
@@ -277,14 +269,8 @@ fn write_minutes(
 /// call this route.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/filing/dealings")]
 #[responds(204, "Recorded")]
-fn record_dealing(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewOfficeContact>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn record_dealing(call: StaffCall, body: Body<NewOfficeContact>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewOfficeContact { event, at, office, text } = body.read()?;
         let event = serde_json::from_value(event.into())
             .map_err(|_| Refusal::Field { field: "event", reason: FieldError::Unknown })?;
@@ -302,8 +288,7 @@ fn record_dealing(
 #[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}")]
 #[responds(204, "Deleted")]
 fn remove_dealing(call: StaffCall, path: PathParams<OfficeContactPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         filing::remove_office_exchange(ctx, access, &poll, &path.dealing)?;
         Ok(reply::no_content())
     })

@@ -159,8 +159,6 @@ enum OrderRule {
 /// Path parameters of a published candidate.
 #[path_params]
 struct CandidatePath {
-    /// The poll's id.
-    poll: PollId,
     /// The candidate's position in the published order, starting at 0.
     candidate: usize,
 }
@@ -240,11 +238,10 @@ fn propose_candidates(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/lots")]
 #[operation_id = "announce"]
 #[responds(201, "Announced", Lot)]
-fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
+fn announce_lot(call: StaffCall, body: Body<NewLot>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let (source, seed_from) = body.read()?.parse()?;
-        let lot = order::announce_draw(ctx, access, &path.poll, &source, seed_from)?;
+        let lot = order::announce_draw(ctx, access, &poll.row.id, &source, seed_from)?;
         reply::json(201, &Lot::from(lot))
     })
 }
@@ -255,11 +252,10 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 /// may do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed")]
 #[responds(200, "Drawn", Lot)]
-fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
+fn enter_seed(call: StaffCall, body: Body<NewSeed>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewSeed { seed } = body.read()?;
-        reply::json(200, &Lot::from(order::enter_seed(ctx, access, &path.poll, &seed)?))
+        reply::json(200, &Lot::from(order::enter_seed(ctx, access, &poll.row.id, &seed)?))
     })
 }
 
@@ -312,9 +308,7 @@ fn strike_candidate(
     path: PathParams<CandidatePath>,
     body: Body<CandidateDisqualification>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let CandidateDisqualification { name, cause, reason } = body.read()?;
         let labels = poll.election().ok_or(Refusal::NothingToElect)?.labels();
         if clean_line(labels.get(path.candidate).ok_or(Error::NotFound)?) != clean_line(&name) {
@@ -323,6 +317,6 @@ fn strike_candidate(
 
         let reason = reason.as_deref();
         polls::remove_candidate_by_chair(ctx, access, &poll, path.candidate, cause, reason)?;
-        poll_reply(200, &polls::load(ctx, access, &path.poll)?)
+        poll_reply(200, &polls::load(ctx, access, &poll.row.id)?)
     })
 }

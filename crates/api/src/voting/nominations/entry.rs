@@ -4,7 +4,6 @@ use actix_web::web::Payload;
 use yepiao_assembly::nomination::Origin;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::voting::convening::nominations::{self, PaperNomination};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
 
@@ -88,14 +87,8 @@ pub(super) fn routes(router: &mut Router) {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations")]
 #[operation_id = "record"]
 #[responds(201, "Number and secret for the nominee", CreatedNomination)]
-fn record_nomination(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewNomination>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-
+fn record_nomination(call: StaffCall, body: Body<NewNomination>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
         let entry = PaperNomination {
             unit: unit.into(),
@@ -105,7 +98,7 @@ fn record_nomination(
             origin: origin.into(),
             form: form.into(),
         };
-        let created = nominations::record_nomination(ctx, access, &path.poll, &entry)?;
+        let created = nominations::record_nomination(ctx, access, &poll.row.id, &entry)?;
         reply::json(201, &CreatedNomination::from(created))
     })
 }

@@ -13,6 +13,7 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
+use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::outside::gateway::host;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data;
@@ -136,23 +137,14 @@ fn list_notices(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/notices")]
 #[operation_id = "begin"]
 #[responds(201, "A draft", Notice, headers("Location", "ETag"))]
-fn create_notice(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewNotice>,
-) -> PendingAnswer {
+fn create_notice(call: StaffCall, body: Body<NewNotice>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewNotice { kind, corrects, delivery } = body.read()?;
         let request = notices::DraftRequest { kind, corrects, is_delivery: delivery };
         let notice = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
 
-        let location = format!(
-            "/api/v1/communities/{}/polls/{}/notices/{}",
-            path.community, path.poll, notice.row.id
-        );
+        let location = format!("{}/notices/{}", build_poll_link(&poll), notice.row.id);
         Ok(reply::with_header(notice_reply(ctx, &poll, 201, notice)?, "Location", location))
     })
 }
@@ -165,8 +157,7 @@ fn create_notice(
 #[operation_id = "show"]
 #[responds(200, "The notice", Notice, headers("ETag"))]
 fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, _, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
         notice_reply(ctx, &poll, 200, notice)
     })
@@ -186,8 +177,7 @@ fn print_sheet(
     copies: QueryParams<CopiesQuery>,
 ) -> PendingAnswer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, _, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let document = if copies.boards {
@@ -213,8 +203,7 @@ fn update_notice(
     body: Body<NoticeDraft, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let version = version?;
@@ -234,8 +223,7 @@ fn update_notice(
 #[responds(204, "Deleted")]
 fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
         notices::discard(ctx, access, &notice, version?)?;
         Ok(reply::no_content())
@@ -252,8 +240,7 @@ fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswe
 #[responds(200, "Frozen", Notice, headers("ETag"))]
 fn freeze_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
         let notice = notices::freeze(ctx, access, &poll, notice, version?)?;
         notice_reply(ctx, &poll, 200, notice)

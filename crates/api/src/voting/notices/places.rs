@@ -1,6 +1,6 @@
 //! Routes that change where a frozen notice has to be posted.
 
-use yepiao_flows::voting::convening::{notice_records, polls};
+use yepiao_flows::voting::convening::notice_records;
 use yepiao_flows::voting::reports::notices;
 use yepiao_server::prelude::*;
 
@@ -45,8 +45,7 @@ fn drop_place(
     path: PathParams<NoticePath>,
     body: Body<PlaceToDrop>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let PlaceToDrop { place, reason } = body.read()?;
@@ -65,8 +64,7 @@ fn restore_place(
     path: PathParams<NoticePath>,
     body: Body<PlaceToRestore>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let notice = notices::restore_place(ctx, access, notice, &body.read()?.place)?;

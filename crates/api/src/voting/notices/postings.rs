@@ -17,8 +17,6 @@ use crate::voting::notices::NoticePath;
 /// Path parameters of a posting record.
 #[path_params]
 struct PostingPath {
-    /// The poll's id.
-    poll: PollId,
     /// The notice's id.
     notice: NoticeId,
     /// The id of the posting record.
@@ -116,8 +114,7 @@ async fn record_posting(
 ) -> Answer {
     let path_copy = path.clone();
     let now = call.service().now();
-    call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path_copy.poll)?;
+    call.query_value_with_poll(move |ctx, _, poll| {
         Ok(notice_records::load(ctx, &poll, &path_copy.notice).map(drop)?)
     })
     .await?;
@@ -138,8 +135,7 @@ async fn record_posting(
         photo.digest()
     ));
 
-    call.write(request_bytes, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(request_bytes, move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
@@ -158,8 +154,7 @@ async fn record_posting(
 )]
 #[responds(200, "The photo", "image/jpeg")]
 async fn show_photo(call: StaffCall, path: PathParams<PostingPath>) -> Answer {
-    let pending = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let pending = call.write_value_with_poll(move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
         Ok(notices::open_photo(ctx, access, &notice, &path.posting)?)
     });

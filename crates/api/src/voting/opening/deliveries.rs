@@ -5,7 +5,6 @@ use yepiao_flows::voting::balloting::opening::deliveries::{
     self, CorrectionReason, DeliveryMethod, DeliveryReport,
 };
 use yepiao_flows::voting::balloting::opening::to_address;
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::rolls::Address;
@@ -44,8 +43,6 @@ struct CreatedDelivery {
 /// Path parameters of a delivery record.
 #[path_params]
 struct DeliveryPath {
-    /// The poll's id.
-    poll: PollId,
     /// The id of the delivery record.
     delivery: DeliveryId,
 }
@@ -98,14 +95,8 @@ pub(super) fn routes(router: &mut Router) {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/slips/deliveries")]
 #[operation_id = "deliver"]
 #[responds(201, "Recorded", CreatedDelivery)]
-fn record_delivery(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewDelivery>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn record_delivery(call: StaffCall, body: Body<NewDelivery>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
         let at = at.map(|at| parse_time_field("at", &at)).transpose()?;
         let report = DeliveryReport { serial, method, at, delivered_by };
@@ -137,8 +128,7 @@ fn withdraw_delivery(
     path: PathParams<DeliveryPath>,
     body: Body<DeliveryMistake>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         visits::withdraw_delivery(ctx, access, &poll, &path.delivery, body.read()?.because)?;
         Ok(reply::no_content())
     })
@@ -150,10 +140,8 @@ fn withdraw_delivery(
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/slips/deliveries")]
 #[operation_id = "by_stair"]
 #[responds(200, "The counts by stairwell", DeliveriesByStair)]
-fn count_deliveries(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn count_deliveries(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let counts = deliveries::count_slips_by_stairwell(ctx, access, &poll)?;
         let stairs = counts.into_iter().map(|((building, stair), counts)| StairSlipCounts {
             building,

@@ -144,10 +144,8 @@ async fn prepare_opening(
     body: Body<NewOpening>,
 ) -> Answer {
     // A retried request finds the voters frozen, so it always reaches its stored response.
-    let id = path.poll.clone();
     let request = body.clone();
-    let new_voters = call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &id)?;
+    let new_voters = call.query_value_with_poll(move |ctx, access, poll| {
         let service_key = request.read()?.service_key;
         Ok(opening::prepare_missing_voters(ctx, access, &poll, service_key)?.map(Arc::new))
     });
@@ -157,10 +155,7 @@ async fn prepare_opening(
     }
 
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewOpening { extend_until, cosigners, service_key } = body.read()?;
         let extend_until = match extend_until {
             Some(until) => {
@@ -181,7 +176,7 @@ async fn prepare_opening(
 
         // Another request may have frozen the voters in the meantime.
         if let Some(list) = &new_voters
-            && opening::voters::find_frozen_list(ctx, &path.poll)?.is_none()
+            && opening::voters::find_frozen_list(ctx, &poll.row.id)?.is_none()
         {
             opening::voters::freeze(ctx, access, &poll, list)?;
         }
@@ -195,10 +190,9 @@ async fn prepare_opening(
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/opening")]
 #[operation_id = "show"]
 #[responds(200, "The opening", OpeningView)]
-fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let row = opening::find_opening_row(ctx, &path.poll)?.ok_or(Error::NotFound)?;
+fn show_opening(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
+        let row = opening::find_opening_row(ctx, &poll.row.id)?.ok_or(Error::NotFound)?;
         opening_reply(ctx, 200, &row)
     })
 }
@@ -211,11 +205,10 @@ fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[operation_id = "extend"]
 #[header("If-Match", "The poll's latest ETag")]
 #[responds(200, "Extended", VotingEnd)]
-fn extend_voting(call: StaffCall, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
+fn extend_voting(call: StaffCall, body: Body<NewEnd>) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let mut poll = polls::lock_at_version(ctx, access, &path.poll, version?)?;
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
+        let mut poll = polls::lock_at_version(ctx, access, &poll.row.id, version?)?;
 
         let until = parse_time_field("until", &body.read()?.until)?;
         schedule::extend_voting(ctx, access, &mut poll, until)?;

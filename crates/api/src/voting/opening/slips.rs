@@ -10,6 +10,7 @@ use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::opening::{remote, slip_origins};
 use yepiao_flows::voting::convening::{polls, shares};
 use yepiao_flows::{Error, Permission, Refusal, ResultExt as _};
+use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::http::reply;
 use yepiao_server::prelude::{path_params, request, response, route};
 use yepiao_server::render::print::frame::Frame;
@@ -22,7 +23,6 @@ use yepiao_server::{
     Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
     add_routes,
 };
-use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not
@@ -83,8 +83,6 @@ struct SlipView {
 /// Path parameters of a voter.
 #[path_params]
 struct VoterPath {
-    /// The poll's id.
-    poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }
@@ -113,20 +111,14 @@ pub(super) fn routes(router: &mut Router) {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/slips/print")]
 #[operation_id = "print"]
 #[responds(200, "A page, in the order of the roll", SlipList)]
-fn print_slips(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<VoterQuery>,
-) -> PendingAnswer {
+fn print_slips(call: StaffCall, body: Body<VoterQuery>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let filter = body.read()?.into();
         let origin = service.web_origin();
         let printed_slips = slips::load_for_printing(ctx, access, &poll, &filter, origin)?;
 
-        let voters = format!("/api/v1/communities/{}/polls/{}/voters", path.community, path.poll);
+        let voters = format!("{}/voters", build_poll_link(&poll));
         let to_view = |slip: slips::PrintedSlip| SlipView {
             qr_code_path: slip
                 .fragment
@@ -258,9 +250,7 @@ fn reissue_slip(
     path: PathParams<VoterPath>,
     body: Body<NewSlip>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         slips::reissue_slip(ctx, access, &poll, path.number, body.read()?.because)?;
         Ok(reply::no_content())
     })
@@ -277,9 +267,7 @@ fn reissue_slip(
 #[responds(202, "Queued", Message)]
 fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, poll| {
         slip_origins::record(ctx, &poll.row.id, service.web_origin())?;
         reply::json(202, &Message::from(remote::send(ctx, access, &poll, path.number)?))
     })
@@ -293,9 +281,7 @@ fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
 #[operation_id = "void"]
 #[responds(204, "Voided")]
 fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         slips::void(ctx, access, &poll, path.number, body.read()?.because)?;
         Ok(reply::no_content())
     })
@@ -310,9 +296,7 @@ fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) 
 #[responds(200, "The QR code", "image/png")]
 async fn download_qr_code(call: StaffCall, path: PathParams<VoterPath>) -> Answer {
     let service = call.shared_service();
-    let png = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    let png = call.write_value_with_poll(move |ctx, access, poll| {
         let filter = VoterFilter { number: Some(path.number), ..VoterFilter::default() };
         let printed = slips::load_for_printing(ctx, access, &poll, &filter, service.web_origin())?;
         let slip = printed.first().ok_or(Error::NotFound)?;

@@ -102,13 +102,8 @@ fn show_staff_questions(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 /// or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm")]
 #[responds(200, "The remaining questions", StaffQuestions)]
-fn confirm_staff_question(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<StaffConfirmation>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn confirm_staff_question(call: StaffCall, body: Body<StaffConfirmation>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         staffing::confirm_question(ctx, access, &poll, &body.read()?.question)?;
         reply::json(200, &load_questions(ctx, access, &poll)?)
     })

@@ -4,7 +4,6 @@ use yepiao_flows::accounts::invite::InvitationLink;
 use yepiao_flows::voting::balloting::team::{
     self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
 };
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
 use yepiao_store::voting::team::Side;
@@ -102,8 +101,6 @@ struct TeamInvitation {
 /// Path parameters of a team member.
 #[path_params]
 struct TeamMemberPath {
-    /// The poll's id.
-    poll: PollId,
     /// The member's number: 2 or 3.
     place: i64,
 }
@@ -136,12 +133,9 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
 /// service holds the key, until voting opens.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/team")]
 #[responds(201, "The new invitations", TeamInvitations)]
-fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -> PendingAnswer {
+fn name_team(call: StaffCall, body: Body<NewTeam>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewTeam { chair_side, colleagues: [first, second], key_holders, anew } = body.read()?;
         let colleagues = [first.into_colleague()?, second.into_colleague()?];
         let input = TeamInput { chair_side, colleagues, key_holders, restart: anew };
@@ -156,9 +150,8 @@ fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -
 /// Get a poll's team.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/team")]
 #[responds(200, "The team", Team)]
-fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_team(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
         let members = team::list(ctx, &poll)?.into_iter().map(TeamMember::from).collect();
         reply::json(200, &Team { members })
     })
@@ -171,8 +164,7 @@ fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[responds(201, "The invitation", TeamInvitation)]
 fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         let link = team::renew_invitation(ctx, access, &poll, path.place)?;
         reply::json(201, &to_invitation(&service, path.place, &link))
     })
@@ -184,10 +176,9 @@ fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> P
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/team/trustee-link")]
 #[tag = "trustees"]
 #[responds(201, "The link", TrusteeLink)]
-fn create_own_link(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn create_own_link(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         let link = team::create_own_trustee_link(ctx, access, &poll)?;
         reply::json(201, &to_trustee_link(&service, link))
     })

@@ -106,8 +106,6 @@ impl From<CeremonyState> for TrusteeTable {
 /// Path parameters of a trustee.
 #[path_params]
 struct TrusteePath {
-    /// The poll's id.
-    poll: PollId,
     /// The trustee's number, starting at 1.
     place: i64,
 }
@@ -139,16 +137,9 @@ fn load_ceremony(ctx: &mut Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/trustees")]
 #[operation_id = "name"]
 #[responds(201, "The trustees' links, which are shown only once", TrusteeLinks)]
-fn appoint_trustees(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewTrustees>,
-) -> PendingAnswer {
+fn appoint_trustees(call: StaffCall, body: Body<NewTrustees>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
         let names =
             trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart };
@@ -163,11 +154,8 @@ fn appoint_trustees(
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/trustees")]
 #[operation_id = "show"]
 #[responds(200, "The trustees", TrusteeTable)]
-fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        reply::json(200, &load_ceremony(ctx, &path.poll)?)
-    })
+fn show_trustees(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| reply::json(200, &load_ceremony(ctx, &poll.row.id)?))
 }
 
 /// Create a new link for a trustee.
@@ -178,8 +166,7 @@ fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[responds(201, "The link", TrusteeLink)]
 fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let link = trustees::renew_link(ctx, access, &poll, path.place)?;
         reply::json(201, &to_trustee_link(&service, link))
     })

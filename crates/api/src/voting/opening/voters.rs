@@ -86,10 +86,8 @@ async fn freeze_voters(
     path: PathParams<PollPath>,
     body: Body<NewVoters>,
 ) -> Answer {
-    let path_copy = path.clone();
     let body_copy = body.clone();
-    let pending_list = call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path_copy.poll)?;
+    let pending_list = call.query_value_with_poll(move |ctx, access, poll| {
         let issuer = match body_copy.read()? {
             NewVoters::Authority {} => CredentialSource::Authority,
             NewVoters::Service { because: reason } => CredentialSource::Service { reason },
@@ -107,9 +105,7 @@ async fn freeze_voters(
         write_voter_batches(&call, &path, list).await?;
     }
 
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let prepared = prepared.as_ref().map_err(|refusal| *refusal)?;
         voters_reply(201, voters::freeze(ctx, access, &poll, prepared)?)
     })
@@ -138,10 +134,9 @@ pub(super) async fn write_voter_batches(
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/voters")]
 #[operation_id = "show"]
 #[responds(200, "The voters", VoterListView)]
-fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        voters_reply(200, voters::find_frozen_list(ctx, &path.poll)?.ok_or(Error::NotFound)?)
+fn show_voters(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
+        voters_reply(200, voters::find_frozen_list(ctx, &poll.row.id)?.ok_or(Error::NotFound)?)
     })
 }
 
@@ -152,10 +147,9 @@ fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/voters/export")]
 #[operation_id = "export"]
 #[responds(200, "voters.json", "application/json")]
-fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn export_voters(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let body = voters::export_voter_list(ctx, access, &poll, service.web_origin())?;
         Ok(Reply { status: 200, headers: Vec::new(), body })
     })
@@ -169,15 +163,9 @@ fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[operation_id = "import"]
 #[accepts("points.json, 16 MiB at most")]
 #[responds(200, "Imported", VoterListView)]
-async fn import_credentials(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    payload: Payload,
-) -> Answer {
+async fn import_credentials(call: StaffCall, payload: Payload) -> Answer {
     // Check the caller's permissions before receiving the large body.
-    let path_copy = path.clone();
-    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
-        .await?;
+    call.check_poll_access().await?;
 
     let bytes = call.receive_file(payload, MAX_POINTS_FILE_BYTES).await?;
     let points: Points = serde_json::from_slice(&bytes).map_err(|error| {
@@ -190,8 +178,7 @@ async fn import_credentials(
         call.problem(HandlerError::malformed("", expected))
     })?;
 
-    call.write(bytes, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(bytes, move |ctx, access, poll| {
         voters_reply(200, voters::import(ctx, access, &poll, &points)?)
     })
     .await

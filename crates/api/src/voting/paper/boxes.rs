@@ -5,7 +5,7 @@ use yepiao_flows::voting::balloting::paper::balance::{self, BoxBalance, BoxState
 use yepiao_flows::voting::balloting::paper::box_corrections::{self, Piles};
 use yepiao_flows::voting::balloting::paper::{boxes, closing, doubles, seals};
 use yepiao_flows::voting::convening::documents;
-use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_flows::voting::reports::folders;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
@@ -184,10 +184,8 @@ impl BallotBox {
 /// Canvassers have no access.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/boxes")]
 #[responds(200, "The openings", Boxes)]
-fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn show_boxes(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let openings = boxes::list(ctx, &poll)?.into_iter().map(|opening| {
             let boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
                 opening.content;
@@ -243,14 +241,8 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals")]
 #[responds(204, "Recorded")]
-fn confirm_box(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewBoxSeal>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn confirm_box(call: StaffCall, body: Body<NewBoxSeal>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewBoxSeal { name, sealed_at, envelopes, no_late_ballots, late, reason } =
             body.read()?;
         let sealed_at = parse_time_field("sealed_at", &sealed_at)?;
@@ -267,14 +259,8 @@ fn confirm_box(
 /// a correction, a scanned envelope, a reported fault or a choice between envelopes is pending.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/boxes")]
 #[responds(204, "Recorded")]
-fn record_box_opening(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<BoxOpening>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn record_box_opening(call: StaffCall, body: Body<BoxOpening>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
             body.read()?;
         let opened_at = parse_time_field("opened_at", &opened_at)?;

@@ -10,7 +10,7 @@ use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::balloting::paper;
-use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_flows::voting::results::paper_count::{self, CountMethod, CountStep, counters, drafts};
 use yepiao_flows::voting::results::{counting, exact_figures};
 use yepiao_server::Callers;
@@ -352,10 +352,8 @@ pub(super) fn routes(router: &mut Router) {
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers")]
 #[operation_id = "show"]
 #[responds(200, "The paper ballots", Papers)]
-fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn show_papers(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let own_step = paper_count::find_own_step(ctx, access, &poll)?;
         let given_out = paper::count_own_outstanding(ctx, access, &poll)?;
         let own_outstanding = (given_out > 0).then_some(given_out);
@@ -375,9 +373,8 @@ fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// it, during the paper count.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/areas")]
 #[responds(200, "The areas", PaperAreas)]
-fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn list_areas(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         reply::json(200, &PaperAreas { areas: paper_count::list_areas(ctx, access, &poll)? })
     })
 }
@@ -393,10 +390,8 @@ fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// The request is refused if every one of your `partners` has an obstacle.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/draft-key")]
 #[responds(200, "The key", PaperDraftKey)]
-fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(Bytes::new(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn create_draft_key(call: StaffCall) -> PendingAnswer {
+    call.write_with_lock(Bytes::new(), move |ctx, access, poll| {
         reply::json(200, &PaperDraftKey::from(drafts::open(ctx, access, &poll)?))
     })
 }
@@ -408,14 +403,8 @@ fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswe
 /// sheet.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/draft")]
 #[responds(204, "Recorded")]
-fn describe_draft(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperDraft>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn describe_draft(call: StaffCall, body: Body<PaperDraft>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let PaperDraft { method, address } = body.read()?;
         drafts::describe(ctx, access, &poll, method, address.as_deref())?;
         Ok(reply::no_content())
@@ -430,15 +419,8 @@ fn describe_draft(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/tally")]
 #[operation_id = "tally"]
 #[responds(200, "Entered", Papers)]
-fn submit_totals(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperTally, LARGE_BODY_LIMIT>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn submit_totals(call: StaffCall, body: Body<PaperTally, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions, method } =
             body.read()?;
         let method = method.unwrap_or(CountMethod::Independent);
@@ -462,9 +444,8 @@ fn submit_totals(
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/totals")]
 #[operation_id = "totals"]
 #[responds(200, "The totals", PaperTotals)]
-fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_totals(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
         let totals = paper_count::totals(ctx, &poll)?;
@@ -482,10 +463,9 @@ fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// The page has spaces for both tellers' signatures. Access is limited as for `GET …/papers/totals`.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/sheet")]
 #[responds(200, "HTML", "text/html")]
-fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn print_sheet(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, access, poll| {
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
         let totals = paper_count::totals(ctx, &poll)?;
@@ -507,15 +487,11 @@ fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[operation_id = "keep_scan"]
 #[accepts("The scan")]
 #[responds(200, "The stored scan", PaperScan)]
-async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Payload) -> Answer {
-    let path_copy = path.clone();
-    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
-        .await?;
+async fn upload_scan(call: StaffCall, payload: Payload) -> Answer {
+    call.check_poll_access().await?;
 
     let scan = call.receive_upload(payload, files::Kind::PaperSheet).await?;
-    call.write(Bytes::from(scan.digest()), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_checked_lock(Bytes::from(scan.digest()), move |ctx, access, poll| {
         reply::json(200, &PaperScan { scan: paper_count::save_scan(ctx, access, &poll, &scan)? })
     })
     .await
@@ -526,13 +502,12 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
 /// The download is recorded in the audit log. Access is limited as for `GET …/papers/totals`.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/scan")]
 #[responds(200, "The scan", "image/jpeg", "image/png", "image/webp", "application/pdf")]
-async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
-    let pending = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+async fn show_scan(call: StaffCall) -> Answer {
+    let pending = call.write_value_with_poll(move |ctx, access, poll| {
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
         let scan = paper_count::scan(ctx, &poll)?;
-        audit::record_in_community(ctx, access, Action::LookedAtPaperSheet, &path.poll, &[])?;
+        audit::record_in_community(ctx, access, Action::LookedAtPaperSheet, &poll.row.id, &[])?;
         Ok(scan)
     });
     let (media, bytes) = pending.await?;
@@ -551,10 +526,8 @@ async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/seal")]
 #[operation_id = "seal"]
 #[responds(200, "Sealed", SealedSheet)]
-fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let mut poll = polls::lock(ctx, access, &path.poll)?;
+fn seal_count(call: StaffCall, body: Body<PaperScan>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, mut poll| {
         let sheet = paper_count::seal(ctx, access, &mut poll, &body.read()?.scan)?;
         reply::json(200, &SealedSheet { sheet: sheet.to_string() })
     })
@@ -568,13 +541,8 @@ fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew")]
 #[operation_id = "begin_anew"]
 #[responds(200, "The paper ballots, to be counted again", Papers)]
-fn restart_count(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewPaperRestart>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn restart_count(call: StaffCall, body: Body<NewPaperRestart>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let state = paper_count::restart_count(ctx, access, &poll, &body.read()?.reason)?;
         reply::json(200, &Papers::new(ctx, access, &poll, state)?)
     })

@@ -3,7 +3,6 @@
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::balloting::paper;
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::ballots::{
     CoverDetails, Header, count_pages, html, html_with_lists,
@@ -35,11 +34,9 @@ struct PaperLayout {
 /// Get the number of pages of a paper ballot.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/layout")]
 #[responds(200, "The layout", PaperLayout)]
-fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+fn show_layout(call: StaffCall) -> PendingAnswer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    call.query_with_poll(move |ctx, _, poll| {
         let package = paper::load_printed_agenda(ctx, &poll)?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
         reply::json(200, &PaperLayout { pages: count_pages(&Header::new(&frame, &poll), &package) })
@@ -57,7 +54,6 @@ fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[responds(200, "HTML", "text/html")]
 async fn print_forms(
     call: StaffCall,
-    path: PathParams<PollPath>,
     query: QueryParams<FormsQuery>,
     body: Body<VoterQuery>,
 ) -> Answer {
@@ -65,9 +61,7 @@ async fn print_forms(
     let service = call.shared_service();
 
     // The page can have postal addresses, so it is never stored for an idempotency key.
-    let page = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    let page = call.write_value_with_poll(move |ctx, access, poll| {
         let (package, forms) =
             paper::list_printable_papers(ctx, access, &poll, &body.read()?.into())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
@@ -76,7 +70,7 @@ async fn print_forms(
             .with_cover(cover)
             .with_boxes(paper::seals::list_names(ctx, &poll)?);
         let page = if lists {
-            html_with_lists(&header, &package, &forms, &FurtherFlats::load(ctx, &path.poll)?)
+            html_with_lists(&header, &package, &forms, &FurtherFlats::load(ctx, &poll.row.id)?)
         } else {
             html(&header, &package, &forms)
         };

@@ -1,7 +1,7 @@
 //! Recording the hand-out of paper ballots by stairwell.
 
 use yepiao_flows::voting::balloting::paper::hand_out_lists::{self, Addressee};
-use yepiao_flows::voting::convening::{documents, polls};
+use yepiao_flows::voting::convening::documents;
 use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
@@ -119,15 +119,9 @@ fn group_by_stairwell(addressees: Vec<Addressee>, wanted: Option<&String>) -> Ha
 /// Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs")]
 #[responds(200, "The building's stairwells", HandOuts)]
-fn show_hand_outs(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<HandOutQuery>,
-) -> PendingAnswer {
+fn show_hand_outs(call: StaffCall, query: QueryParams<HandOutQuery>) -> PendingAnswer {
     let HandOutQuery { building } = query.into_inner();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    call.query_with_poll(move |ctx, access, poll| {
         let addressees = hand_out_lists::list_addressees(ctx, access, &poll)?;
         let mut hand_outs = group_by_stairwell(addressees, building.as_ref());
 
@@ -153,14 +147,8 @@ fn show_hand_outs(
 /// the result still discloses its ballots as unrecorded.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs")]
 #[responds(201, "Recorded", HandOutList)]
-fn record_hand_out(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewHandOut>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn record_hand_out(call: StaffCall, body: Body<NewHandOut>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewHandOut { building, stair, except } = body.read()?;
         let list = hand_out_lists::record(ctx, access, &poll, &building, &stair, &except)?;
         reply::json(201, &HandOutList::new(&list, 0))

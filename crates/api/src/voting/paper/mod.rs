@@ -260,14 +260,8 @@ pub(crate) fn routes(router: &mut Router) {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers")]
 #[operation_id = "print"]
 #[responds(201, "Printed", PaperSerials)]
-fn create_papers(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewPapers>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn create_papers(call: StaffCall, body: Body<NewPapers>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let serials = paper::create_stock(ctx, access, &poll, body.read()?.count)?;
         reply::json(201, &PaperSerials { serials: serials.iter().map(Serial::grouped).collect() })
     })
@@ -280,15 +274,8 @@ fn create_papers(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/issue")]
 #[operation_id = "issue"]
 #[responds(200, "The issued ballots, with the details on their labels", IssuedPaperList)]
-fn issue_papers(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewIssue>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn issue_papers(call: StaffCall, body: Body<NewIssue>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewIssue {
             voters,
             again: reissue,
@@ -322,14 +309,8 @@ fn issue_papers(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/hand-over")]
 #[operation_id = "hand_over"]
 #[responds(200, "The ballot and its voter", IssuedPaperView)]
-fn record_handover(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperSerialBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn record_handover(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let issued = paper::record_handover(ctx, access, &poll, &body.read()?.serial)?;
         reply::json(200, &IssuedPaperView::from(issued))
     })

@@ -4,7 +4,7 @@ use yepiao_flows::voting::balloting::paper::disputes::{self, Dispute, Stage};
 use yepiao_flows::voting::balloting::paper::doubles::{self, Double};
 use yepiao_flows::voting::balloting::paper::rejections::{self, Rejection, Standing};
 use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, closing, pending};
-use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
@@ -202,9 +202,8 @@ struct NewReversal {
 /// The poll's tellers and the chair may do this. The lists are empty once the log is closed.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/review")]
 #[responds(200, "The envelopes, by voter", EnvelopeReview)]
-fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_envelope_review(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let account = &access.caller().account;
 
         let mut review = EnvelopeReview::default();
@@ -231,14 +230,8 @@ fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 /// The poll's tellers and the chair may do this. Nothing is recorded.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/look-up")]
 #[responds(200, "The envelope", FoundEnvelope)]
-fn look_up_envelope(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperSerialBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn look_up_envelope(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let standing = rejections::look_up(ctx, access, &poll, &body.read()?.serial)?;
         reply::json(200, &FoundEnvelope::from(standing))
     })
@@ -254,14 +247,8 @@ fn look_up_envelope(
 /// `sound` drops the first one's finding.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/reversals")]
 #[responds(200, "What to do with the envelope", ReceivedPaperView)]
-fn reverse_rejection(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewReversal>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn reverse_rejection(call: StaffCall, body: Body<NewReversal>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewReversal { serial, envelope } = body.read()?;
         let received = rejections::reverse(ctx, access, &poll, &serial, envelope)?;
         reply::json(200, &ReceivedPaperView::from(received))
@@ -274,14 +261,8 @@ fn reverse_rejection(
 /// chair may do this until the log closes, except for whoever issued the replacement.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/settlements")]
 #[responds(204, "Recorded")]
-fn choose_envelope(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperSerialBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn choose_envelope(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         doubles::choose(ctx, access, &poll, &body.read()?.serial)?;
         Ok(reply::no_content())
     })

@@ -24,6 +24,7 @@ use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls::{self, LockedPoll, Meeting};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
+use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
@@ -246,35 +247,22 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-/// Locks the poll for an update. Fails if the request's version is out of date.
-fn lock_for_update(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    path: &PollPath,
-    version: Result<i64, Code>,
-) -> Result<LockedPoll> {
-    polls::load(ctx, access, &path.poll)?;
-    Ok(polls::lock_at_version(ctx, access, &path.poll, version?)?)
-}
-
 /// Locks the poll at the version in `If-Match`, changes it, and responds with the changed poll.
 fn change_poll(
     call: StaffCall,
-    path: PathParams<PollPath>,
     body: Bytes,
     change: impl Fn(&mut Context<'_>, &CommunityAccess, &mut LockedPoll) -> Result<()> + Send + 'static,
 ) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body, move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
+    call.write_with_poll(body, move |ctx, access, poll| {
+        let mut poll = polls::lock_at_version(ctx, access, &poll.row.id, version?)?;
         change(ctx, access, &mut poll)?;
         poll_reply(200, &poll)
     })
 }
 
 fn draft_reply(draft: &polls::Poll) -> Result<Reply> {
-    let location = format!("/api/v1/communities/{}/polls/{}", draft.row.community_id, draft.row.id);
-    Ok(reply::with_header(poll_reply(201, draft)?, "Location", location))
+    Ok(reply::with_header(poll_reply(201, draft)?, "Location", build_poll_link(draft)))
 }
 
 fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Refusal> {
@@ -334,8 +322,8 @@ fn create_poll(call: StaffCall, body: Body<PollBody, LARGE_BODY_LIMIT>) -> Pendi
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}")]
 #[operation_id = "show"]
 #[responds(200, "The poll", Poll, headers("ETag"))]
-fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| poll_reply(200, &polls::load(ctx, access, &path.poll)?))
+fn show_poll(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(|_, _, poll| poll_reply(200, &poll))
 }
 
 /// Change a poll's texts and questions.
@@ -345,12 +333,8 @@ fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[operation_id = "change"]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Changed", Poll, headers("ETag"))]
-fn update_poll(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PollBody, LARGE_BODY_LIMIT>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn update_poll(call: StaffCall, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(polls::update(ctx, access, poll, body.read()?.into())?)
     })
 }
@@ -363,12 +347,8 @@ fn update_poll(
 #[operation_id = "set"]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Changed", Poll, headers("ETag"))]
-fn set_contact(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PollContact>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn set_contact(call: StaffCall, body: Body<PollContact>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(polls::set_contact(ctx, access, poll, body.read()?.into())?)
     })
 }

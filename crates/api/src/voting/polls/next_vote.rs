@@ -155,10 +155,8 @@ fn begin_next_vote(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/revote")]
 #[operation_id = "begin_revote"]
 #[responds(201, "Started", Poll, headers("ETag"))]
-fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let tied_poll = polls::lock(ctx, access, &path.poll)?;
+fn create_revote(call: StaffCall) -> PendingAnswer {
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, tied_poll| {
         poll_reply(201, &ties::create_revote(ctx, access, &tied_poll)?)
     })
 }
@@ -171,10 +169,8 @@ fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// chair may do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/run-off")]
 #[responds(201, "A draft", Poll, headers("ETag"))]
-fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let first_round = polls::lock(ctx, access, &path.poll)?;
+fn create_run_off(call: StaffCall) -> PendingAnswer {
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, first_round| {
         poll_reply(201, &ties::create_run_off(ctx, access, &first_round)?)
     })
 }
@@ -192,11 +188,8 @@ fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer 
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/begin-again")]
 #[operation_id = "begin_again"]
 #[responds(201, "A draft", Poll, headers("Location", "ETag"))]
-fn restart_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let last = polls::lock(ctx, access, &path.poll)?;
-
+fn restart_poll(call: StaffCall) -> PendingAnswer {
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, last| {
         let poll = restart::restart(ctx, access, &last)?;
         draft_reply(&poll)
     })

@@ -29,8 +29,6 @@ use crate::list::{
 /// Path parameters of an objection.
 #[path_params]
 struct ObjectionPath {
-    /// The poll's id.
-    poll: PollId,
     /// The objection's number.
     #[param(value_type = i64, minimum = 1)]
     objection: String,
@@ -426,8 +424,7 @@ fn list_objections(
 #[operation_id = "look"]
 #[responds(200, "The objection", ObjectionDetails)]
 fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
         let Statement { person, text } = objections::get_details(ctx, access, &objection)?;
@@ -452,8 +449,7 @@ fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAn
 #[operation_id = "look_at_ballots"]
 #[responds(200, "The flat's voters and their ballots", ObjectedFlat)]
 fn show_objected_ballots(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
         let voters = objections::load_casts_and_log_access(ctx, access, &poll, &objection)?;
@@ -475,8 +471,7 @@ fn answer_objection(
     body: Body<NewAnswer>,
 ) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let number = path.parse_number()?;
         objections::find(ctx, &poll, number)?;
 
@@ -498,13 +493,8 @@ fn answer_objection(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/objection-answers")]
 #[operation_id = "answer_many"]
 #[responds(200, "The newly answered objections", AnsweredObjections)]
-fn answer_objections(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<BulkAnswerBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn answer_objections(call: StaffCall, body: Body<BulkAnswerBody>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let BulkAnswerBody { numbers, answer } = body.read()?;
 
         let numbers = objections::answer_many(ctx, access, &poll, &numbers, &answer.into())?;

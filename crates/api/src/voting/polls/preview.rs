@@ -15,8 +15,8 @@ use yepiao_server::views::disclosure::ResultDisclosure;
 use yepiao_server::views::plan::{PlanStage, StepWarning};
 use yepiao_server::views::{NoticePart, to_notice_parts};
 
+use crate::voting::polls::parse_meeting;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
-use crate::voting::polls::{lock_for_update, parse_meeting};
 
 /// The step to preview, with the same fields as the request that performs it.
 #[derive(Deserialize, ToSchema)]
@@ -110,7 +110,8 @@ fn preview_step(
     let version = call.if_match_version();
     let service = call.shared_service();
     call.dry_run(move |ctx, access| {
-        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::load(ctx, access, &path.poll)?;
+        let mut poll = polls::lock_at_version(ctx, access, &path.poll, version?)?;
         let step = body.read()?;
         let (meeting, maker) = match &step {
             PreviewStepBody::Announce { opens, closes, made_by, .. } => {

@@ -209,10 +209,8 @@ fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> Pendi
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/rules")]
 #[operation_id = "rules_shown"]
 #[responds(200, "The rules with their sources", PollRules)]
-fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        reply::json(200, &build_rules_view(&polls::load(ctx, access, &path.poll)?)?)
-    })
+fn show_rules(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(|_, _, poll| reply::json(200, &build_rules_view(&poll)?))
 }
 
 /// Override rules for a poll.
@@ -223,12 +221,8 @@ fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[route(PUT, "/api/v1/communities/{community}/polls/{poll}/rules")]
 #[header("If-Match", "The poll's latest ETag")]
 #[responds(200, "The updated poll", Poll, headers("ETag"))]
-fn choose_rules(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<RuleOverridesBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn choose_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         let adjustments: Vec<Adjustment> =
             body.read()?.changes.into_iter().map(Adjustment::from).collect();
         Ok(polls::choose_variants(ctx, access, poll, &adjustments)?)

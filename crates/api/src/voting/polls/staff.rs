@@ -9,8 +9,6 @@ use yepiao_store::voting::poll_staff::Appointment;
 /// Path parameters of an account's role in a poll.
 #[path_params]
 struct StaffRolePath {
-    /// The poll's id.
-    poll: PollId,
     /// The account's id.
     account: AccountId,
     /// `teller` or `canvasser`.
@@ -43,14 +41,8 @@ pub(super) fn routes(router: &mut Router) {
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/staff")]
 #[operation_id = "serving"]
 #[responds(200, "A page, ordered by account and role", Page<PollStaffMember>)]
-fn list_staff(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    page: QueryParams<PageQuery>,
-) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
         let records =
@@ -79,8 +71,7 @@ fn list_staff(
 #[operation_id = "name"]
 #[responds(204, "Appointed, or already held the role")]
 fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         polls::appoint(ctx, access, &poll, &path.account, &path.role)?;
         Ok(reply::no_content())
     })
@@ -93,8 +84,7 @@ fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAn
 #[operation_id = "dismiss"]
 #[responds(204, "Removed")]
 fn dismiss_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         polls::dismiss(ctx, access, &poll, &path.account, &path.role)?;
         Ok(reply::no_content())
     })

@@ -147,12 +147,8 @@ pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-roll")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Published", Poll, headers("ETag"))]
-fn publish_roll(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PublishRollBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn publish_roll(call: StaffCall, body: Body<PublishRollBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(polls::publish_roll(ctx, access, poll, &body.read()?.roll_version)?)
     })
 }
@@ -165,12 +161,8 @@ fn publish_roll(
 #[operation_id = "announce"]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "The poll", Poll, headers("ETag"))]
-fn announce_meeting(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<Announcement>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn announce_meeting(call: StaffCall, body: Body<Announcement>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         let Announcement { opens, closes, keep_roll, override_reason, override_reasons } =
             body.read()?;
         let meeting = parse_meeting(&opens, &closes)?;
@@ -186,12 +178,8 @@ fn announce_meeting(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/open-nomination")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "The poll", Poll, headers("ETag"))]
-fn open_nomination(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<AdvanceBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn open_nomination(call: StaffCall, body: Body<AdvanceBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(polls::open_nomination(ctx, access, poll, body.read()?.into())?)
     })
 }
@@ -210,12 +198,8 @@ fn open_nomination(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/open")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "The poll", Poll, headers("ETag"))]
-fn open_voting(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<AdvanceBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn open_voting(call: StaffCall, body: Body<AdvanceBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(schedule::open_voting(ctx, access, poll, body.read()?.into())?)
     })
 }
@@ -227,8 +211,8 @@ fn open_voting(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/go-back")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "The poll", Poll, headers("ETag"))]
-fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn go_back(call: StaffCall, body: Body<GoBackBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         let GoBackBody { to, reason } = body.read()?;
         let target_phase = match to {
             EarlierState::Draft => Phase::Draft,
@@ -246,12 +230,8 @@ fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) 
 #[operation_id = "cancel"]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Cancelled", Poll, headers("ETag"))]
-fn cancel_poll(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<Cancellation>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn cancel_poll(call: StaffCall, body: Body<Cancellation>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(polls::cancel(ctx, access, poll, &body.read()?.reason)?)
     })
 }
@@ -263,8 +243,8 @@ fn cancel_poll(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-result")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Published", Poll, headers("ETag"))]
-fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    change_poll(call, path, NO_BODY, move |ctx, access, poll| {
+fn publish_result(call: StaffCall) -> PendingAnswer {
+    change_poll(call, NO_BODY, move |ctx, access, poll| {
         Ok(polls::publish_result(ctx, access, poll, None)?)
     })
 }
@@ -276,12 +256,8 @@ fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer 
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Published", Poll, headers("ETag"))]
-fn publish_result_before_answers(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<EarlyResultBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn publish_result_before_answers(call: StaffCall, body: Body<EarlyResultBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(polls::publish_result(ctx, access, poll, Some(&body.read()?.reason))?)
     })
 }
@@ -294,12 +270,8 @@ fn publish_result_before_answers(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/make-final")]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Final", Poll, headers("ETag"))]
-fn make_final(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<AdvanceBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn make_final(call: StaffCall, body: Body<AdvanceBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         Ok(finality::make_final(ctx, access, poll, body.read()?.into())?)
     })
 }
@@ -311,8 +283,8 @@ fn make_final(
 #[operation_id = "file"]
 #[header("If-Match", "The last ETag you received")]
 #[responds(200, "Filed", Poll, headers("ETag"))]
-fn file_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    change_poll(call, path, NO_BODY, move |ctx, access, poll| {
+fn file_poll(call: StaffCall) -> PendingAnswer {
+    change_poll(call, NO_BODY, move |ctx, access, poll| {
         Ok(filing::record_filing(ctx, access, poll)?)
     })
 }

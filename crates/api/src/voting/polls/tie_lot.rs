@@ -1,6 +1,5 @@
 //! The random draw that breaks a tie (抽签).
 
-use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::ties::{self, TieDrawState, TieResult};
 use yepiao_server::prelude::*;
 use yepiao_server::views::{NewLot, NewSeed};
@@ -84,11 +83,10 @@ impl From<TieDrawState> for TieLot {
 /// do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/tie-lot")]
 #[responds(201, "Announced", TieLot)]
-fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
+fn announce_lot(call: StaffCall, body: Body<NewLot>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let (source, seed_from) = body.read()?.parse()?;
-        let view = TieLot::from(ties::announce_lot(ctx, access, &path.poll, &source, seed_from)?);
+        let view = TieLot::from(ties::announce_lot(ctx, access, &poll.row.id, &source, seed_from)?);
         reply::json(201, &view)
     })
 }
@@ -98,11 +96,10 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 /// The seed can be entered only once, and not before it can be known. Only the chair may do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed")]
 #[responds(200, "Drawn", TieLot)]
-fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
+fn enter_seed(call: StaffCall, body: Body<NewSeed>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewSeed { seed } = body.read()?;
-        reply::json(200, &TieLot::from(ties::set_tie_draw_seed(ctx, access, &path.poll, &seed)?))
+        reply::json(200, &TieLot::from(ties::set_tie_draw_seed(ctx, access, &poll.row.id, &seed)?))
     })
 }
 

@@ -203,18 +203,13 @@ pub(super) fn routes(router: &mut Router) {
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/road")]
 #[operation_id = "road"]
 #[responds(200, "The poll's steps with their times", PollTimeline)]
-fn show_next_steps(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<TimelineQuery>,
-) -> PendingAnswer {
+fn show_next_steps(call: StaffCall, query: QueryParams<TimelineQuery>) -> PendingAnswer {
     let service = call.shared_service();
     let intended = query.announce_today.map(|is_today| {
         if is_today { AnnouncementDay::Today } else { AnnouncementDay::AfterNotices }
     });
 
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, access, poll| {
         let Timeline { milestones, next, voting, count, plan, warnings } =
             timeline::load_timeline(ctx, access, &poll, intended, service.web_origin())?;
 

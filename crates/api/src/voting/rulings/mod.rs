@@ -5,15 +5,12 @@ mod views;
 use actix_web::web::{Bytes, Payload};
 use views::{NewRuling, Rulings};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::rulings;
 use yepiao_server::prelude::*;
 
 /// Path parameters of a ruling.
 #[path_params]
 struct RulingPath {
-    /// The poll's id.
-    poll: PollId,
     /// The ruling's number.
     #[param(value_type = i64, minimum = 1)]
     ruling: String,
@@ -41,9 +38,8 @@ pub(crate) fn routes(router: &mut Router) {
 /// The chair, members, supervisors, the poll's tellers and the operator may do this.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/rulings")]
 #[responds(200, "The rulings", Rulings)]
-fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_rulings(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
     })
 }
@@ -56,14 +52,8 @@ fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// operator takes part only in orders.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/rulings")]
 #[responds(200, "The rulings, with your proposal", Rulings)]
-fn propose_ruling(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewRuling>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn propose_ruling(call: StaffCall, body: Body<NewRuling>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         rulings::propose(ctx, access, &poll, body.read()?.into())?;
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
     })
@@ -82,9 +72,7 @@ fn propose_ruling(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm")]
 #[responds(200, "The rulings after the confirmation", Rulings)]
 fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let mut poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(NO_BODY, move |ctx, access, mut poll| {
         rulings::confirm(ctx, access, &mut poll, path.parse_number()?)?;
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
     })
@@ -97,9 +85,7 @@ fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswe
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw")]
 #[responds(200, "The remaining rulings", Rulings)]
 fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         rulings::withdraw(ctx, access, &poll, path.parse_number()?)?;
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
     })
@@ -113,14 +99,10 @@ fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnsw
 #[accepts("The scan")]
 #[responds(200, "The rulings", Rulings)]
 async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Payload) -> Answer {
-    let path_copy = path.clone();
-    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
-        .await?;
+    call.check_poll_access().await?;
 
     let scan = call.receive_upload(payload, files::Kind::Document).await?;
-    call.write(Bytes::from(scan.digest()), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(Bytes::from(scan.digest()), move |ctx, access, poll| {
         rulings::save_scan(ctx, access, &poll, path.parse_number()?, &scan)?;
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
     })
@@ -133,8 +115,7 @@ async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Pa
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan")]
 #[responds(200, "The scan", "image/jpeg", "application/pdf")]
 async fn download_order(call: StaffCall, path: PathParams<RulingPath>) -> Answer {
-    let pending = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let pending = call.write_value_with_poll(move |ctx, access, poll| {
         Ok(rulings::open_scan(ctx, access, &poll, path.parse_number()?)?)
     });
     let (media, bytes) = pending.await?;

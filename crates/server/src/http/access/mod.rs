@@ -51,6 +51,12 @@ pub(super) struct Target {
     office: Option<OfficeId>,
 }
 
+impl Target {
+    pub(super) fn require_poll(&self) -> Result<&PollId> {
+        require(&self.poll)
+    }
+}
+
 fn require<T>(parameter: &Option<T>) -> Result<&T> {
     let bug = InternalError::Bug("a route's path lacks the parameter that its access needs");
     Ok(parameter.as_ref().ok_or(bug)?)
@@ -83,7 +89,7 @@ impl Access<CommunityAccess> {
     pub fn poll(permission: Permission) -> Self {
         Self::with(permission, |ctx, caller, target, permission| {
             let community = require(&target.community)?;
-            access::authorize_poll(ctx, caller, community, require(&target.poll)?, permission)
+            access::authorize_poll(ctx, caller, community, target.require_poll()?, permission)
         })
     }
 
@@ -91,7 +97,7 @@ impl Access<CommunityAccess> {
     pub fn counters() -> Self {
         Self::with(Permission::HandlePapers, |ctx, caller, target, _| {
             let community = require(&target.community)?;
-            recount::authorize_counting(ctx, caller, community, require(&target.poll)?)
+            recount::authorize_counting(ctx, caller, community, target.require_poll()?)
         })
     }
 

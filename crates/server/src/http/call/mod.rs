@@ -8,6 +8,7 @@
 mod authentication;
 mod memory;
 mod passwords;
+mod poll;
 mod responses;
 mod staff;
 mod transactions;

@@ -18,7 +18,7 @@ use crate::http::router;
 use crate::state::workers::AnyValue;
 use crate::{PathParams, Result};
 
-type GuardedFlow<G, T> = Box<dyn Fn(&mut Context<'_>, &G) -> Result<T> + Send>;
+pub(super) type GuardedFlow<G, T> = Box<dyn Fn(&mut Context<'_>, &G) -> Result<T> + Send>;
 
 /// A [`Call`] whose work receives `G`, the proof that the caller passed the route's [`Access`].
 ///
@@ -27,7 +27,7 @@ type GuardedFlow<G, T> = Box<dyn Fn(&mut Context<'_>, &G) -> Result<T> + Send>;
 pub struct StaffCall<G = CommunityAccess> {
     call: Call,
     access: Access<G>,
-    target: Target,
+    pub(super) target: Target,
 }
 
 impl<G: 'static> FromRequest for StaffCall<G> {
