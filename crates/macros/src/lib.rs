@@ -1,8 +1,9 @@
 //! The attributes that declare a route and its types. They apply the API's conventions, so that no
 //! handler has to repeat them.
 //!
-//! The attributes for types take only structs. In requests and parameters, they describe a typed
-//! ID such as `PollId` as a string. Inside an `Option` or a `Vec`, it still needs `value_type`.
+//! Except for `#[convert]`, the attributes for types take only structs. In requests and parameters,
+//! they describe a typed ID such as `PollId` as a string. Inside an `Option` or a `Vec`, it still
+//! needs `value_type`.
 
 mod convert;
 mod route;
@@ -51,7 +52,8 @@ pub fn response(schema: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// Each field is converted with `Into`, also inside an `Option` or a `Vec`. If it has another name
 /// in the other type, give that name with `#[maps_to(placed_at)]`. A response can also name a
-/// nested field, as in `#[maps_to(row.id)]`.
+/// nested field or a method, as in `#[maps_to(row.id)]` or `#[maps_to(state())]`. With
+/// `from = &Hold`, the fields are cloned. An enum's variants are matched by name.
 #[proc_macro_attribute]
 pub fn convert(conversion: TokenStream, item: TokenStream) -> TokenStream {
     let expanded = convert::expand(&parse_macro_input!(conversion), parse_macro_input!(item));

@@ -22,23 +22,17 @@ struct DataRetention {
 }
 
 /// A kind of personal data: why it is kept, who sees it, and until when.
+#[convert(from = &DataKind)]
 #[response]
 struct PersonalDataKind {
+    #[maps_to(description)]
     what: BilingualText,
+    #[maps_to(purpose)]
     why: BilingualText,
+    #[maps_to(audience)]
     who: BilingualText,
+    #[maps_to(until.descriptions())]
     until: BilingualText,
-}
-
-impl From<&DataKind> for PersonalDataKind {
-    fn from(kind: &DataKind) -> Self {
-        Self {
-            what: kind.description.into(),
-            why: kind.purpose.into(),
-            who: kind.audience.into(),
-            until: kind.until.descriptions().into(),
-        }
-    }
 }
 
 /// A scheduled erasure, either of one poll's personal data or of several items that have the same

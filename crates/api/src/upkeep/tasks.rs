@@ -6,13 +6,14 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_flows::Permission;
 use yepiao_flows::upkeep::tasks;
+use yepiao_flows::voting::guidance::timeline::VotingProgress;
 use yepiao_server::http::reply;
 use yepiao_server::prelude::{convert, response, route};
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
-use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339};
+use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes};
 
 /// A community's pending tasks and ongoing activities.
 #[response(as = EstateTasks)]
@@ -56,11 +57,13 @@ struct CommitteeInBrief {
 }
 
 /// A poll that is under way.
+#[convert(from = tasks::RunningPoll)]
 #[response]
 struct RunningPoll {
     id: String,
     /// The title, followed by the participating buildings if only part of the community votes.
     title: String,
+    #[maps_to(phase)]
     state: Phase,
     /// Whether the poll is convened by the preparatory group.
     is_first: bool,
@@ -73,6 +76,7 @@ struct RunningPoll {
     petition: Option<String>,
     /// The poll's current stage number, out of `stages`.
     stage: usize,
+    #[maps_to(stage_count)]
     stages: usize,
     /// A short status label.
     tag: BilingualText,
@@ -83,16 +87,21 @@ struct RunningPoll {
 }
 
 /// The turnout of a poll that is open.
+#[convert(from = VotingProgress)]
 #[response]
 struct RunningTurnout {
+    #[maps_to(turnout.took_part)]
     took_part: PeopleAndArea,
+    #[maps_to(turnout.entitled)]
     entitled: PeopleAndArea,
     /// The minimum turnout for a valid vote.
+    #[maps_to(required_turnout)]
     needed: PeopleAndArea,
     estimate: Option<TurnoutEstimate>,
     /// Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
     /// and for staff with a conflict of interest.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[maps_to(is_area_rounded)]
     area_is_rounded: bool,
 }
 
@@ -123,39 +132,16 @@ struct RunningMeeting {
 }
 
 /// A duty that was marked as done.
+#[convert(from = tasks::DoneTask)]
 #[response]
 struct DoneTask {
     /// The duty.
+    #[maps_to(duty.as_str())]
     kind: &'static str,
     subject: String,
     title: BilingualText,
     /// When the duty was marked as done.
     at: Rfc3339,
-}
-
-impl From<tasks::RunningPoll> for RunningPoll {
-    fn from(poll: tasks::RunningPoll) -> Self {
-        Self {
-            id: poll.id.into(),
-            title: poll.title,
-            state: poll.phase,
-            is_first: poll.is_first,
-            is_election: poll.is_election,
-            is_own_recall: poll.is_own_recall,
-            petition: poll.petition.map(String::from),
-            stage: poll.stage,
-            stages: poll.stage_count,
-            tag: poll.tag.into(),
-            note: poll.note.into(),
-            turnout: poll.turnout.map(|progress| RunningTurnout {
-                took_part: progress.turnout.took_part.into(),
-                entitled: progress.turnout.entitled.into(),
-                needed: progress.required_turnout.into(),
-                estimate: progress.estimate.as_ref().map(TurnoutEstimate::from),
-                area_is_rounded: progress.is_area_rounded,
-            }),
-        }
-    }
 }
 
 impl From<tasks::CommunityTasks> for CommunityTasks {
@@ -171,20 +157,13 @@ impl From<tasks::CommunityTasks> for CommunityTasks {
             voting_years
         }: tasks::CommunityTasks,
     ) -> Self {
-        let to_done = |done: tasks::DoneTask| DoneTask {
-            kind: done.duty.as_str(),
-            subject: done.subject,
-            title: done.title.into(),
-            at: to_rfc3339(done.at),
-        };
-
         Self {
             today: today.to_string(),
             tasks: tasks.into_iter().map(|task| CommunityTask::new(task, today)).collect(),
             polls: polls.into_iter().map(RunningPoll::from).collect(),
             lists: lists.into_iter().map(RunningList::from).collect(),
             meetings: meetings.into_iter().map(RunningMeeting::from).collect(),
-            done: done.into_iter().map(to_done).collect(),
+            done: done.into_iter().map(DoneTask::from).collect(),
             voting_years: voting_years.map(|(election, other)| VotingYears { election, other }),
             // Omit the term's number, because the community may have had earlier committees that
             // are not recorded here.

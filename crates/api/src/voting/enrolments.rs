@@ -37,6 +37,7 @@ struct DeliveredLinks {
 /// The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
 /// has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
 /// waiting again if it moves to another phone.
+#[convert(from = queue::PublicCounts)]
 #[response]
 struct RegistrationCounts {
     approved: i64,
@@ -82,9 +83,7 @@ async fn deliver_links(
 fn count_registrations(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let queue::PublicCounts { approved, waiting, rejected } =
-            queue::count_for_poll(ctx, &poll)?;
-        let counts = RegistrationCounts { approved, waiting, rejected };
+        let counts = RegistrationCounts::from(queue::count_for_poll(ctx, &poll)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &counts)?))
     })
 }

@@ -5,9 +5,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package;
-use yepiao_macros::{request, response};
+use yepiao_macros::{convert, request, response};
 
 /// A whole building, or one of its stairwells.
+#[convert(into = package::Part)]
+#[convert(from = &package::Part)]
 #[response(as = ExtentPart)]
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -21,19 +23,10 @@ pub struct ScopePart {
     stair: Option<String>,
 }
 
-impl From<&package::Part> for ScopePart {
-    fn from(part: &package::Part) -> Self {
-        Self { building: part.building.clone(), stair: part.stair.clone() }
-    }
-}
-
-impl From<ScopePart> for package::Part {
-    fn from(ScopePart { building, stair }: ScopePart) -> Self {
-        Self { building, stair }
-    }
-}
-
 /// A document that belongs to a poll, a question or an offer (附件).
+#[convert(into = package::Annex)]
+#[convert(from = package::Annex)]
+#[convert(from = &package::Annex)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Annex {
@@ -46,19 +39,8 @@ pub struct Annex {
     bytes: u64,
 }
 
-impl From<&package::Annex> for Annex {
-    fn from(annex: &package::Annex) -> Self {
-        Self { title: annex.title.clone(), sha256: annex.sha256, bytes: annex.bytes }
-    }
-}
-
-impl From<Annex> for package::Annex {
-    fn from(Annex { title, sha256, bytes }: Annex) -> Self {
-        Self { title, sha256, bytes }
-    }
-}
-
 /// One of the offers among which the owners choose.
+#[convert(from = &package::Offer)]
 #[response]
 pub struct Offer {
     /// The name as printed on the ballot.
@@ -71,18 +53,8 @@ pub struct Offer {
     annexes: Vec<Annex>,
 }
 
-impl From<&package::Offer> for Offer {
-    fn from(offer: &package::Offer) -> Self {
-        Self {
-            name: offer.name.clone(),
-            cells: offer.cells.clone(),
-            amount: offer.amount,
-            annexes: convert_all(&offer.annexes),
-        }
-    }
-}
-
 /// An offer to add to a question.
+#[convert(into = package::Offer)]
 #[request]
 pub struct NewOffer {
     /// The name as printed on the ballot.
@@ -96,12 +68,6 @@ pub struct NewOffer {
     amount: Option<u64>,
     #[serde(default)]
     annexes: Vec<Annex>,
-}
-
-impl From<NewOffer> for package::Offer {
-    fn from(NewOffer { name, cells, amount, annexes }: NewOffer) -> Self {
-        Self { name, cells, amount, annexes: convert_all(annexes) }
-    }
 }
 
 /// Converts a list between its JSON form and its form in the package.

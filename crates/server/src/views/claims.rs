@@ -4,7 +4,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_flows::owners::claims;
 use yepiao_flows::voting::balloting::late_owners::{OwnerChange, Verdict};
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 use yepiao_store::ids::AccountId;
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::voting::late_owner::LateOwnerState;
@@ -80,18 +80,10 @@ impl SecondReview {
 }
 
 /// `approve` applies the change of owners to the poll. `decline` raises an objection instead.
+#[convert(into = Verdict)]
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SecondVerdict {
     Approve,
     Decline,
-}
-
-impl From<SecondVerdict> for Verdict {
-    fn from(verdict: SecondVerdict) -> Self {
-        match verdict {
-            SecondVerdict::Approve => Self::Approve,
-            SecondVerdict::Decline => Self::Decline,
-        }
-    }
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::disclosure::{Disclosure, Level, Line};
 use yepiao_flows::voting::results::disclosure::second_tally::SecondTally;
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 
 use crate::views::polls::BilingualText;
 
@@ -27,6 +27,7 @@ pub struct ResultDisclosure {
 }
 
 /// One remark about a result, in Chinese and English.
+#[convert(from = Line)]
 #[response]
 struct ResultRemark {
     zh: String,
@@ -36,15 +37,10 @@ struct ResultRemark {
     with_figures: bool,
 }
 
-impl From<Line> for ResultRemark {
-    fn from(Line { zh, en, level, with_figures, .. }: Line) -> Self {
-        Self { zh, en, level: level.into(), with_figures }
-    }
-}
-
 /// A `warning` means that something went wrong and could change the outcome, that a legal period
 /// was shortened, or that the result was corrected or annulled. A `note` is an irregularity that
 /// cannot change the outcome. Everything else is a `fact`.
+#[convert(from = Level)]
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RemarkLevel {
@@ -78,16 +74,6 @@ impl From<SecondTally> for ResultSecondTally {
             silent: SilentOwners { people: silent_people, area: silent_area },
             explanation: explanation.into(),
             lines: lines.into_iter().map(BilingualText::from).collect(),
-        }
-    }
-}
-
-impl From<Level> for RemarkLevel {
-    fn from(level: Level) -> Self {
-        match level {
-            Level::Fact => Self::Fact,
-            Level::Note => Self::Note,
-            Level::Warning => Self::Warning,
         }
     }
 }

@@ -4,29 +4,20 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_election::channels::approval::Method;
 use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 use yepiao_store::owners::identity_check::CheckEnd;
 
 use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 use crate::views::polls::BilingualText;
 
+#[convert(into = Method)]
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum LiveMethod {
     InPerson,
     Video,
     Call,
-}
-
-impl From<LiveMethod> for Method {
-    fn from(method: LiveMethod) -> Self {
-        match method {
-            LiveMethod::InPerson => Self::InPerson,
-            LiveMethod::Video => Self::Video,
-            LiveMethod::Call => Self::Call,
-        }
-    }
 }
 
 /// Whether a check is valid, or why it is not. `roll_changed` usually means that the flat was sold.

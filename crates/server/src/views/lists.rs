@@ -11,7 +11,7 @@ use yepiao_assembly::relay::Enterer;
 use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
 use yepiao_flows::governance::lists::{NamedList, caveats, ending, steps, trace};
 use yepiao_flows::{Context, Error, Result};
-use yepiao_macros::{path_params, response};
+use yepiao_macros::{convert, path_params, response};
 use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::views::PeopleAndArea;
@@ -31,6 +31,8 @@ pub struct ListPath {
 }
 
 /// A question in a consultation.
+#[convert(from = Question)]
+#[convert(into = Question)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuestion {
@@ -40,19 +42,8 @@ pub struct ListQuestion {
     options: Vec<String>,
     /// Whether an owner may choose several options. Missing if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[maps_to(allows_several)]
     multiple: bool,
-}
-
-impl From<ListQuestion> for Question {
-    fn from(ListQuestion { text, options, multiple }: ListQuestion) -> Self {
-        Self { text, options, allows_several: multiple }
-    }
-}
-
-impl From<Question> for ListQuestion {
-    fn from(Question { text, options, allows_several }: Question) -> Self {
-        Self { text, options, multiple: allows_several }
-    }
 }
 
 /// Parses a request's answers, which can be in either `answers` or `choices`.
@@ -98,6 +89,7 @@ pub struct TotalsView {
 }
 
 /// The totals of one question.
+#[convert(from = QuestionTotals)]
 #[response]
 struct ListQuestionTotals {
     /// The totals for each option, in the order of the question's options. A voter who chose
@@ -105,12 +97,6 @@ struct ListQuestionTotals {
     options: Vec<PeopleAndArea>,
     /// The voters who responded to the consultation but skipped this question.
     skipped: PeopleAndArea,
-}
-
-impl From<QuestionTotals> for ListQuestionTotals {
-    fn from(QuestionTotals { options, skipped }: QuestionTotals) -> Self {
-        Self { options: convert_all(options), skipped: skipped.into() }
-    }
 }
 
 impl TotalsView {
@@ -130,45 +116,64 @@ impl TotalsView {
 
 /// Background information published with a result: how the electorate changed after publication,
 /// and how the responses were submitted.
+#[convert(from = Disclosure)]
 #[response]
 struct ListDisclosure {
     /// The eligible voters at the time of publication.
+    #[maps_to(electorate.published)]
     published: PeopleAndArea,
     /// The voters who were removed from the roll after publication. A sale or a change of area
     /// counts as both a removal and an addition.
+    #[maps_to(electorate.removed)]
     removed: PeopleAndArea,
+    #[maps_to(electorate.added)]
     added: PeopleAndArea,
     /// The number of remaining voters whose names or co-owners changed.
+    #[maps_to(electorate.renamed)]
     renamed: usize,
     /// The number of voters for whom staff changed or added a phone number.
+    #[maps_to(electorate.numbers_changed)]
     numbers_changed: usize,
     /// The number of roll versions created between publication and closing.
+    #[maps_to(electorate.roll_versions)]
     roll_versions: u64,
     /// The number of voters who were removed in the 30 days before the publication.
+    #[maps_to(earlier.removed)]
     removed_earlier: u64,
     /// The number of voters who were added in the 30 days before publication.
+    #[maps_to(earlier.added)]
     added_earlier: u64,
     /// The number of voters whose phone number changed in the 30 days before publication.
+    #[maps_to(earlier.numbers)]
     numbers_changed_earlier: usize,
     /// The number of valid responses submitted by phone.
+    #[maps_to(lines.phone)]
     phone: usize,
     /// The number of valid responses that were signed at the door.
+    #[maps_to(lines.door)]
     door: usize,
     /// The number of valid responses on paper.
+    #[maps_to(lines.paper)]
     paper: usize,
     /// The number of valid responses by a proxy.
+    #[maps_to(lines.mandate)]
     mandate: usize,
     /// The number of voters whose latest response was entered after `closes_at`.
+    #[maps_to(lines.entered_late)]
     entered_late: usize,
     /// The number of voters whose phone response was replaced by one that staff entered.
+    #[maps_to(lines.own_replaced)]
     own_replaced: usize,
     /// The number of other voters for whom staff entered conflicting responses.
+    #[maps_to(lines.entered_replaced)]
     entered_replaced: usize,
     /// The number of voters whose latest response came from a phone number that staff entered after
     /// publication.
+    #[maps_to(lines.from_changed_numbers)]
     from_changed_numbers: usize,
     /// The number of voters whose response from a changed phone number was not allowed to replace
     /// their earlier response.
+    #[maps_to(lines.held_back)]
     held_back: usize,
     /// The verdict based on the roll at the time of publication. Present only if it differs from
     /// the actual verdict.
@@ -177,52 +182,23 @@ struct ListDisclosure {
     /// override those entered by staff. Present only if it differs from the actual verdict.
     verdict_by_own_lines: Option<MatterVerdict>,
     /// A summary of these figures in sentences, as shown on the notice board.
+    #[maps_to(describe())]
     remarks: Vec<ListDisclosureRemark>,
 }
 
 /// A sentence about the circumstances of a result.
+#[convert(from = Remark)]
 #[response]
 struct ListDisclosureRemark {
+    #[maps_to(text)]
     words: BilingualText,
     /// Whether the remark warns that the staff's actions affected the verdict.
+    #[maps_to(is_warning)]
     warns: bool,
 }
 
-impl From<Disclosure> for ListDisclosure {
-    fn from(disclosure: Disclosure) -> Self {
-        let Disclosure { electorate, earlier, lines, .. } = disclosure;
-        let to_remark = |Remark { text, is_warning }| ListDisclosureRemark {
-            words: text.into(),
-            warns: is_warning,
-        };
-
-        Self {
-            published: electorate.published.into(),
-            removed: electorate.removed.into(),
-            added: electorate.added.into(),
-            renamed: electorate.renamed,
-            numbers_changed: electorate.numbers_changed,
-            roll_versions: electorate.roll_versions,
-            removed_earlier: earlier.removed,
-            added_earlier: earlier.added,
-            numbers_changed_earlier: earlier.numbers,
-            phone: lines.phone,
-            door: lines.door,
-            paper: lines.paper,
-            mandate: lines.mandate,
-            entered_late: lines.entered_late,
-            own_replaced: lines.own_replaced,
-            entered_replaced: lines.entered_replaced,
-            from_changed_numbers: lines.from_changed_numbers,
-            held_back: lines.held_back,
-            verdict_as_published: disclosure.verdict_as_published,
-            verdict_by_own_lines: disclosure.verdict_by_own_lines,
-            remarks: disclosure.describe().into_iter().map(to_remark).collect(),
-        }
-    }
-}
-
 /// How many people had voted when a recorded vote was cancelled.
+#[convert(from = &HeadCount)]
 #[response]
 struct ListHeadCount {
     entitled: u64,
@@ -230,18 +206,8 @@ struct ListHeadCount {
     /// The number of people who chose each option. Present if there are at least five responses.
     options: Option<Vec<u64>>,
     /// A sentence that summarises these figures.
+    #[maps_to(describe())]
     words: BilingualText,
-}
-
-impl From<&HeadCount> for ListHeadCount {
-    fn from(count: &HeadCount) -> Self {
-        Self {
-            entitled: count.entitled,
-            answered: count.answered,
-            options: count.options.clone(),
-            words: count.describe().into(),
-        }
-    }
 }
 
 /// A non-secret consultation (签名册). This view contains no owners' names, and is the same for staff

@@ -34,32 +34,29 @@ use yepiao_assembly::notice;
 use yepiao_election::language::Text;
 use yepiao_election::weight::Weight;
 use yepiao_flows::Refusal;
-use yepiao_macros::{request, response};
+use yepiao_macros::{convert, request, response};
 use yepiao_store::Timestamp;
 use yepiao_store::owners::message;
 use yepiao_store::owners::message::{MessageStatus, Topic};
 
 use crate::Rfc3339;
-use crate::state::clock::{parse_time_field, to_rfc3339};
+use crate::state::clock::parse_time_field;
 
 /// A number of people and the total area that they own, in 0.01 m².
+#[convert(from = Weight)]
 #[response(as = Counted)]
 pub struct PeopleAndArea {
     pub people: u64,
     pub area: u64,
 }
 
-impl From<Weight> for PeopleAndArea {
-    fn from(weight: Weight) -> Self {
-        Self { people: weight.people, area: weight.area }
-    }
-}
-
 /// An SMS message and its delivery state.
+#[convert(from = message::Message)]
 #[response]
 pub struct Message {
     id: String,
     /// The message's template, which shows what the message is about.
+    #[maps_to(kind)]
     template: Topic,
     /// The recipient's id. Missing if the message is a one-time code.
     recipient: Option<String>,
@@ -75,21 +72,6 @@ pub struct Message {
     /// Why sending failed.
     because: Option<MessageFailure>,
     created_at: Rfc3339,
-}
-
-impl From<message::Message> for Message {
-    fn from(row: message::Message) -> Self {
-        Self {
-            id: row.id.into(),
-            template: row.kind,
-            recipient: row.recipient,
-            state: row.state,
-            at: to_rfc3339(row.at),
-            failures: row.failures,
-            because: row.because,
-            created_at: to_rfc3339(row.created_at),
-        }
-    }
 }
 
 /// The announcement of a random draw, which either orders candidates or breaks a tie.

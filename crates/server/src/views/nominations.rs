@@ -1,28 +1,21 @@
 //! Nominations as listed on the My Home page.
 
 use yepiao_flows::voting::convening::nominations::ListedNomination;
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 use yepiao_store::voting::nomination::NominationStatus;
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::Rfc3339;
 
 /// An owner's newest nomination in one poll.
+#[convert(from = ListedNomination)]
 #[response]
 pub struct OwnNominationRow {
     /// The poll's id.
+    #[maps_to(row.poll_id)]
     poll: String,
     poll_title: String,
+    #[maps_to(row.standing)]
     standing: NominationStatus,
+    #[maps_to(row.created_at)]
     created_at: Rfc3339,
-}
-
-impl From<ListedNomination> for OwnNominationRow {
-    fn from(ListedNomination { row, poll_title }: ListedNomination) -> Self {
-        Self {
-            poll: row.poll_id.into(),
-            poll_title,
-            standing: row.standing,
-            created_at: to_rfc3339(row.created_at),
-        }
-    }
 }

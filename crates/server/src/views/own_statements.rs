@@ -4,7 +4,7 @@ use yepiao_flows::governance::issues::approval::HeldReplies;
 use yepiao_flows::governance::issues::own::OwnIssue;
 use yepiao_flows::owners::raisers::Addition;
 use yepiao_flows::voting::results::own_objections::OwnObjection;
-use yepiao_macros::{request, response};
+use yepiao_macros::{convert, request, response};
 use yepiao_store::governance::issue::{IssueState, Party};
 use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
@@ -128,6 +128,7 @@ impl From<OwnObjection> for OwnObjectionView {
 }
 
 /// A follow-up comment on your own issue or objection, or the withdrawal of an objection.
+#[convert(into = Addition)]
 #[request]
 pub struct NewAddition {
     /// The comment, which is appended to the original text with today's date and is not published.
@@ -139,10 +140,4 @@ pub struct NewAddition {
     /// obtained with a verification code, so a remembered sign-in is not enough.
     #[serde(default)]
     withdraws: bool,
-}
-
-impl From<NewAddition> for Addition {
-    fn from(NewAddition { text, withdraws }: NewAddition) -> Self {
-        Self { text, withdraws }
-    }
 }

@@ -7,11 +7,10 @@ use yepiao_assembly::plan::Stage;
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::guidance::review::{Concern, WarnedStep};
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 
 use crate::Rfc3339;
 use crate::http::problem;
-use crate::state::clock::to_rfc3339;
 use crate::views::polls::BilingualText;
 
 /// One phase of a poll with its actual or proposed dates. All dates are local.
@@ -57,6 +56,7 @@ impl PlanStage {
 }
 
 /// A warning about a step. It does not block the step.
+#[convert(from = Concern)]
 #[response]
 pub struct StepWarning {
     /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
@@ -68,35 +68,26 @@ pub struct StepWarning {
     /// `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
     /// `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
     /// added.
+    #[maps_to(finding.code())]
     code: &'static str,
     /// A description of the problem.
+    #[maps_to(finding.words())]
     words: BilingualText,
     /// The consequences of the problem, and what to do about it.
+    #[maps_to(finding.advice())]
     advice: Option<BilingualText>,
     /// The step that the warning applies to. Missing if the warning is about a general duty and
     /// applies to every step.
     step: Option<WarnedStep>,
     /// The kind of notice that the warning is about.
+    #[maps_to(finding.notice())]
     notice: Option<NoticeKind>,
     /// The deadline for fixing the problem.
     due: Option<Rfc3339>,
     /// Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
     /// has left the state in which it should have been posted.
+    #[maps_to(is_overdue)]
     overdue: bool,
-}
-
-impl From<Concern> for StepWarning {
-    fn from(Concern { finding, step, due, is_overdue }: Concern) -> Self {
-        Self {
-            code: finding.code(),
-            words: finding.words().into(),
-            advice: finding.advice().map(BilingualText::from),
-            step,
-            notice: finding.notice(),
-            due: due.map(to_rfc3339),
-            overdue: is_overdue,
-        }
-    }
 }
 
 /// Returns the code and the words of a refusal that blocks this poll's next step.

@@ -2,12 +2,13 @@
 
 use yepiao_flows::governance::lists::receipts::IssuedReceipt;
 use yepiao_flows::governance::lists::signed_end::EndSummary;
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::Rfc3339;
 
 /// The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
 /// what the service accepted.
+#[convert(from = IssuedReceipt)]
 #[response]
 pub struct ListReceipt {
     /// The entry's number in the consultation or petition, starting at 1.
@@ -22,24 +23,14 @@ pub struct ListReceipt {
     line: Option<String>,
 }
 
-impl From<IssuedReceipt> for ListReceipt {
-    fn from(IssuedReceipt { number, note, key, line }: IssuedReceipt) -> Self {
-        Self { number, note, key, line }
-    }
-}
-
 /// The final signed tally of a consultation or petition.
+#[convert(from = EndSummary)]
 #[response]
 pub struct ListSignedEnd {
     /// SHA-256 of the signed text.
+    #[maps_to(digest.to_string())]
     digest: String,
     /// The time from which tampering can be detected. This is the publication time, or the time of
     /// the upgrade if it was published by a version before 0.4.0.
     proved_from: Rfc3339,
-}
-
-impl From<EndSummary> for ListSignedEnd {
-    fn from(EndSummary { digest, proved_from }: EndSummary) -> Self {
-        Self { digest: digest.to_string(), proved_from: to_rfc3339(proved_from) }
-    }
 }

@@ -6,7 +6,7 @@ use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAd
 use yepiao_election::weight::Weight;
 use yepiao_flows::owners::rolls::{official_totals, unknown};
 use yepiao_flows::voting::balloting::late_owners::Disclosure;
-use yepiao_macros::{query_params, response};
+use yepiao_macros::{convert, query_params, response};
 
 use crate::Rfc3339;
 use crate::http::page::{PageQuery, parse_cursor_key};
@@ -36,6 +36,7 @@ impl From<official_totals::OfficialTotals> for OfficialTotals {
 }
 
 /// The address of a unit.
+#[convert(into = UnitAddress)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Unit {
@@ -52,13 +53,8 @@ pub struct Unit {
     pub(super) room: String,
 }
 
-impl From<Unit> for UnitAddress {
-    fn from(Unit { building, stair, room }: Unit) -> Self {
-        Self { building, stair, room }
-    }
-}
-
 /// The address of a unit.
+#[convert(from = UnitAddress)]
 #[response]
 #[derive(Clone)]
 pub struct Address {
@@ -70,25 +66,15 @@ pub struct Address {
     room: String,
 }
 
-impl From<UnitAddress> for Address {
-    fn from(unit: UnitAddress) -> Self {
-        Self { building: unit.building, stair: unit.stair, room: unit.room }
-    }
-}
-
 /// A number of people and the total area that they own.
+#[convert(from = Weight)]
 #[response]
 #[derive(Clone, Copy)]
 pub struct Weights {
     people: u64,
     /// Area in 0.01 m².
+    #[maps_to(area)]
     area_centi_m2: u64,
-}
-
-impl From<Weight> for Weights {
-    fn from(weight: Weight) -> Self {
-        Self { people: weight.people, area_centi_m2: weight.area }
-    }
 }
 
 /// The string that serde writes for an enum value.
@@ -115,6 +101,7 @@ pub struct RollVoter {
 }
 
 /// A flat whose owners were identified or changed after the announcement.
+#[convert(from = Disclosure)]
 #[response]
 pub struct LateOwner {
     /// The flat.
@@ -127,19 +114,6 @@ pub struct LateOwner {
     /// nor merged after the announcement.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     involves_other_flats: bool,
-}
-
-impl From<Disclosure> for LateOwner {
-    fn from(
-        Disclosure { unit, checked_by, approved_at, involves_other_flats }: Disclosure,
-    ) -> Self {
-        Self {
-            unit: unit.into(),
-            checked_by,
-            approved_at: crate::to_rfc3339(approved_at),
-            involves_other_flats,
-        }
-    }
 }
 
 /// A unit of a voter.
@@ -187,9 +161,11 @@ impl RollVoter {
 }
 
 /// How a unit changed between two versions of the roll.
+#[convert(from = Change)]
 #[response]
 pub struct RollChange {
     #[serde(flatten)]
+    #[maps_to(address)]
     unit: Address,
     /// The unit before the change. Missing if the unit was added.
     before: Option<PublicUnit>,
@@ -200,29 +176,15 @@ pub struct RollChange {
 }
 
 /// A unit as shown on the public roll.
+#[convert(from = roll::Shown)]
 #[response(as = UnitShown)]
 struct PublicUnit {
     #[serde(rename = "use")]
     purpose: UnitUse,
+    #[maps_to(area)]
     area_centi_m2: u64,
     /// The masked names of the unit's right holders.
     name: String,
-}
-
-impl From<Change> for RollChange {
-    fn from(change: Change) -> Self {
-        let to_view = |unit: roll::Shown| PublicUnit {
-            purpose: unit.purpose,
-            area_centi_m2: unit.area,
-            name: unit.name,
-        };
-        Self {
-            unit: change.address.into(),
-            before: change.before.map(to_view),
-            after: change.after.map(to_view),
-            facets: change.facets.into_iter().collect(),
-        }
-    }
 }
 
 /// Query parameters for filtering a list of voters.

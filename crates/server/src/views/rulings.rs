@@ -4,12 +4,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::results::rulings::{self, RulingKind, RulingState};
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 
 use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;
 
 /// The document with which a court or an authority annulled a decision.
+#[convert(from = rulings::Order)]
+#[convert(into = rulings::Order)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AnnulmentOrder {
@@ -57,7 +59,7 @@ impl From<rulings::Ruling> for ResultRuling {
             items,
             witnesses,
             seals_broken,
-            order: order.map(|rulings::Order { issuer, number }| AnnulmentOrder { issuer, number }),
+            order: order.map(AnnulmentOrder::from),
             revokes,
             proposed_by: ruling.proposed_by.name().to_owned(),
             proposed_at: to_rfc3339(ruling.proposed_at),

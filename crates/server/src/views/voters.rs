@@ -6,7 +6,7 @@ use yepiao_flows::voting::balloting::opening::deliveries::{
 };
 use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::paper::{PaperState, PaperSummary};
-use yepiao_macros::{request, response};
+use yepiao_macros::{convert, request, response};
 use yepiao_store::owners::claim;
 use yepiao_store::owners::claim::{Basis, ClaimStatus, RejectionReason};
 use yepiao_store::voting::paper::InvalidReason;
@@ -79,36 +79,30 @@ pub struct SlipListItem {
 }
 
 /// A delivery record.
+#[convert(from = DeliveryRecord)]
 #[response(as = DeliveryListed)]
 struct DeliveryListItem {
+    #[maps_to(row.id)]
     id: String,
+    #[maps_to(row.how)]
     how: DeliveryMethod,
     /// The account that delivered the slip.
+    #[maps_to(row.handed_by)]
     handed_by: String,
+    #[maps_to(row.handed_at)]
     handed_at: Rfc3339,
     /// The account that recorded the delivery.
+    #[maps_to(row.recorded_by)]
     recorded_by: String,
+    #[maps_to(row.recorded_at)]
     recorded_at: Rfc3339,
     /// Whether the delivered slip is the voter's currently valid one.
+    #[maps_to(is_for_valid_slip)]
     current: bool,
     /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it
     /// is correct.
+    #[maps_to(retraction_reason)]
     taken_back: Option<CorrectionReason>,
-}
-
-impl From<DeliveryRecord> for DeliveryListItem {
-    fn from(DeliveryRecord { row, is_for_valid_slip, retraction_reason }: DeliveryRecord) -> Self {
-        Self {
-            id: row.id.into(),
-            how: row.how,
-            handed_by: row.handed_by.into(),
-            handed_at: to_rfc3339(row.handed_at),
-            recorded_by: row.recorded_by.into(),
-            recorded_at: to_rfc3339(row.recorded_at),
-            current: is_for_valid_slip,
-            taken_back: retraction_reason,
-        }
-    }
 }
 
 impl From<SlipSummary> for SlipListItem {
@@ -156,6 +150,7 @@ impl From<PaperSummary> for PaperListItem {
 }
 
 /// A filter for voters. If no condition is set, it matches all voters.
+#[convert(into = VoterFilter)]
 #[request(as = VoterFilter)]
 pub struct VoterQuery {
     #[schema(max_length = 40)]
@@ -167,11 +162,4 @@ pub struct VoterQuery {
     /// Several voters' numbers on the roll.
     #[serde(default)]
     numbers: Vec<i64>,
-}
-
-impl From<VoterQuery> for VoterFilter {
-    fn from(filter: VoterQuery) -> Self {
-        let VoterQuery { building, stair, number, numbers } = filter;
-        Self { building, stair, number, numbers: numbers.into_iter().collect() }
-    }
 }

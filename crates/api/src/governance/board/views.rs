@@ -137,19 +137,16 @@ impl From<FeedItem> for BoardFeedItem {
 }
 
 /// A range of dates in the community's time zone. Both ends are included.
+#[convert(from = Window)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardPeriod {
     #[schema(format = Date, example = "2027-01-01")]
+    #[maps_to(from.to_string())]
     from: String,
     #[schema(format = Date, example = "2027-03-31")]
+    #[maps_to(until.to_string())]
     until: String,
-}
-
-impl From<Window> for BoardPeriod {
-    fn from(Window { from, until }: Window) -> Self {
-        Self { from: from.to_string(), until: until.to_string() }
-    }
 }
 
 impl BoardPeriod {

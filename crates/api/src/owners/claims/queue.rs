@@ -13,10 +13,13 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A claim in the queue, without personal data.
+#[convert(from = Entry)]
 #[response]
 struct QueueEntry {
+    #[maps_to(standing.claim)]
     claim: Claim,
     /// Missing if the claim enrols no phone.
+    #[maps_to(standing.enrolment.way)]
     way: Option<Way>,
     waits_since: Rfc3339,
     due_at: Rfc3339,
@@ -24,6 +27,7 @@ struct QueueEntry {
     is_listed: bool,
     /// Whether another phone is enrolled for this flat.
     is_repeat: bool,
+    #[maps_to(standing.count_live_approvals())]
     live_approvals: usize,
 }
 
@@ -55,20 +59,6 @@ struct ClaimQueue {
     rejected: QueuePart,
     enrolled_count: usize,
     for_colleagues: Option<PhotosForColleagues>,
-}
-
-impl From<Entry> for QueueEntry {
-    fn from(entry: Entry) -> Self {
-        Self {
-            way: entry.standing.enrolment.way,
-            live_approvals: entry.standing.count_live_approvals(),
-            claim: entry.standing.claim.into(),
-            waits_since: to_rfc3339(entry.waits_since),
-            due_at: to_rfc3339(entry.due_at),
-            is_listed: entry.is_listed,
-            is_repeat: entry.is_repeat,
-        }
-    }
 }
 
 /// Get the queue of claims, oldest first.

@@ -34,39 +34,29 @@ struct FlatDetails {
 }
 
 /// The status of a flat's owner in a poll.
+#[convert(from = FlatPollStatus)]
 #[response]
 struct VoterInPoll {
     /// The poll's id.
+    #[maps_to(poll.row.id)]
     poll: String,
+    #[maps_to(poll.title_with_scope())]
     title: String,
     /// The poll's state.
+    #[maps_to(poll.phase())]
     state: Phase,
     /// Who generates the credentials and prints the slips.
+    #[maps_to(credential_source)]
     made_by: Maker,
     /// Whether the poll is on paper only, so that its slips are never printed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[maps_to(poll.is_paper_only())]
     paper_only: bool,
     /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
     /// is a canvasser who is not assigned to the slip's building.
     slip: Option<SlipListItem>,
     /// The voter's paper ballots, oldest first. Missing unless the caller is a teller of the poll.
     papers: Option<Vec<PaperListItem>>,
-}
-
-impl From<FlatPollStatus> for VoterInPoll {
-    fn from(status: FlatPollStatus) -> Self {
-        Self {
-            state: status.poll.phase(),
-            title: status.poll.title_with_scope(),
-            paper_only: status.poll.is_paper_only(),
-            poll: status.poll.row.id.into(),
-            made_by: status.credential_source,
-            slip: status.slip.map(SlipListItem::from),
-            papers: status
-                .papers
-                .map(|papers| papers.into_iter().map(PaperListItem::from).collect()),
-        }
-    }
 }
 
 pub(super) fn routes(router: &mut Router) {

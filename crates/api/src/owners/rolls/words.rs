@@ -3,6 +3,8 @@
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::words;
 use yepiao_server::prelude::*;
+use yepiao_server::views::agenda::convert_all;
+use yepiao_store::owners::roll_word;
 
 /// Path parameters of a saved word replacement.
 #[path_params]
@@ -18,13 +20,16 @@ struct WordReplacementList {
 }
 
 /// A saved replacement: imports read the cell text `word` as `meaning`.
+#[convert(from = roll_word::WordReplacement)]
 #[response(as = RollWord)]
 struct WordReplacement {
     id: String,
     /// The import in which the replacement was defined.
+    #[maps_to(import_id)]
     import: String,
     /// The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for
     /// all masked ID numbers.
+    #[maps_to(field)]
     column: String,
     #[schema(example = "110")]
     word: String,
@@ -48,15 +53,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "All words, oldest first", WordReplacementList)]
 fn list_words(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let rows = words::list(ctx, access)?.into_iter();
-        let words = rows.map(|row| WordReplacement {
-            id: row.id,
-            import: row.import_id.into(),
-            column: row.field,
-            word: row.word,
-            meaning: row.meaning,
-        });
-        reply::json(200, &WordReplacementList { words: words.collect() })
+        reply::json(200, &WordReplacementList { words: convert_all(words::list(ctx, access)?) })
     })
 }
 

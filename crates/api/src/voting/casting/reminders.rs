@@ -21,18 +21,14 @@ struct NewStairReminder {
 }
 
 /// A reminder for the voters of one stairwell (单元).
+#[convert(from = reminders::StairReminder)]
 #[response]
 struct StairReminder {
     building: String,
     stair: String,
     /// When the messages are sent.
+    #[maps_to(sent_at)]
     at: Rfc3339,
-}
-
-impl From<reminders::StairReminder> for StairReminder {
-    fn from(row: reminders::StairReminder) -> Self {
-        Self { building: row.building, stair: row.stair, at: to_rfc3339(row.sent_at) }
-    }
 }
 
 /// A summary of a poll's reminders.

@@ -45,6 +45,7 @@ struct CredentialRequest {
 }
 
 /// The credential that is given to a verified voter. Only the voter's page may use it.
+#[convert(from = remote::ReleasedCredential)]
 #[response(as = Released)]
 struct CredentialResponse {
     /// The poll's id.
@@ -56,6 +57,7 @@ struct CredentialResponse {
     /// A single-use secret that proves the code was entered. If the page sends it back when
     /// starting a session within ten minutes, no second code is needed.
     #[schema(value_type = String)]
+    #[maps_to(release_token)]
     release: Zeroizing<String>,
 }
 
@@ -93,9 +95,7 @@ async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer
         let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };
         Ok(remote::release(ctx, &serial, &entry)?)
     });
-    let remote::ReleasedCredential { poll, credential, release_token: release } =
-        result.await?.map_err(|refusal| call.problem(refusal.into()))?;
+    let released = result.await?.map_err(|refusal| call.problem(refusal.into()))?;
 
-    let body = CredentialResponse { poll: poll.into(), credential, release };
-    call.to_response(reply::json(200, &body))
+    call.to_response(reply::json(200, &CredentialResponse::from(released)))
 }

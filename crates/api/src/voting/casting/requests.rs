@@ -29,6 +29,7 @@ struct NewVoterRequest {
 }
 
 /// The phone numbers that were left with a request.
+#[convert(from = callbacks::Contacts)]
 #[response]
 struct RequestCallbacks {
     /// Oldest first.
@@ -39,6 +40,7 @@ struct RequestCallbacks {
 }
 
 /// A number to call back. Anybody can leave one, so check who answers.
+#[convert(from = Callback)]
 #[response]
 struct RequestCallback {
     way: Way,
@@ -48,12 +50,6 @@ struct RequestCallback {
     #[schema(value_type = Option<String>)]
     address: Option<Zeroizing<String>>,
     is_address_approved: bool,
-}
-
-impl From<Callback> for RequestCallback {
-    fn from(Callback { way, phone, address, is_address_approved }: Callback) -> Self {
-        Self { way, phone, address, is_address_approved }
-    }
 }
 
 /// An address that the owner has confirmed.
@@ -125,11 +121,7 @@ fn approve_address(
 async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
     let response = call.write_value_with_poll(move |ctx, access, poll| {
         let contacts = callbacks::load_and_log_access(ctx, access, &poll, &path.request)?;
-        let view = RequestCallbacks {
-            callbacks: contacts.callbacks.into_iter().map(RequestCallback::from).collect(),
-            numbers_to_call: contacts.numbers_to_call,
-        };
-        reply::json(200, &view)
+        reply::json(200, &RequestCallbacks::from(contacts))
     });
     Ok(reply::send(response.await?))
 }

@@ -32,6 +32,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A nonce for one proof of possession.
+#[convert(from = casting::Challenge)]
 #[response]
 struct Challenge {
     /// 32 bytes in hexadecimal.
@@ -137,6 +138,7 @@ struct SlipVoter {
 }
 
 /// A voter's currently valid ballot.
+#[convert(from = session::CurrentBallot)]
 #[response]
 struct CurrentBallot {
     on_paper: bool,
@@ -330,9 +332,7 @@ fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer 
 async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.look_up(move |ctx| {
-        let casting::Challenge { nonce, expires_at } =
-            casting::create_challenge(ctx, poll.poll_id());
-        reply::json(201, &Challenge { nonce, expires_at: to_rfc3339(expires_at) })
+        reply::json(201, &Challenge::from(casting::create_challenge(ctx, poll.poll_id())))
     })
     .await
 }
@@ -383,11 +383,7 @@ async fn begin_session(
             other_units: started.other_units.iter().map(ToString::to_string).collect(),
             other_addresses: started.other_units.into_iter().map(Address::from).collect(),
         },
-        counts: started.current_ballot.map(|ballot| CurrentBallot {
-            on_paper: ballot.on_paper,
-            at: to_rfc3339(ballot.at),
-            tracker: ballot.tracker,
-        }),
+        counts: started.current_ballot.map(CurrentBallot::from),
         paper_requested: started.paper_requested,
         tracker: started.last_ballot_digest.map(Digest::to_base64),
         ballot_notes: started.ballot_notes.into_iter().map(BilingualText::from).collect(),

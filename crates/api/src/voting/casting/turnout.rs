@@ -22,16 +22,11 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The turnout, together with the total number and area of all eligible voters.
+#[convert(from = Turnout)]
 #[response(as = Turnout)]
 struct TurnoutView {
     took_part: PeopleAndArea,
     entitled: PeopleAndArea,
-}
-
-impl From<Turnout> for TurnoutView {
-    fn from(turnout: Turnout) -> Self {
-        Self { took_part: turnout.took_part.into(), entitled: turnout.entitled.into() }
-    }
 }
 
 /// Turnout of a whole poll.
@@ -188,7 +183,7 @@ async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
             }
         });
         let stairs = stairs.collect();
-        Ok(TurnoutByStair { stairs, estimate: estimate.as_ref().map(TurnoutEstimate::from) })
+        Ok(TurnoutByStair { stairs, estimate: estimate.map(TurnoutEstimate::from) })
     });
     let view = view.await?;
 

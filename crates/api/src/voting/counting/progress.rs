@@ -54,9 +54,11 @@ pub(super) struct CountProgress {
 }
 
 /// One trustee's progress in the count.
+#[convert(from = TrusteeProgress)]
 #[response(as = TrusteePart)]
 struct TrusteeStatus {
     /// The trustee's number, starting at 1.
+    #[maps_to(number)]
     place: i64,
     name: String,
     /// When the trustee signed the statement.
@@ -65,19 +67,8 @@ struct TrusteeStatus {
     /// checking the record again.
     signature: Option<String>,
     /// When the trustee submitted the shares of both sums.
+    #[maps_to(shares_submitted_at)]
     shared_at: Option<Rfc3339>,
-}
-
-impl From<TrusteeProgress> for TrusteeStatus {
-    fn from(trustee: TrusteeProgress) -> Self {
-        Self {
-            place: trustee.number,
-            name: trustee.name,
-            signed_at: trustee.signed_at.map(to_rfc3339),
-            signature: trustee.signature,
-            shared_at: trustee.shares_submitted_at.map(to_rfc3339),
-        }
-    }
 }
 
 impl From<Progress> for CountProgress {

@@ -31,6 +31,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// `public` has exact head counts and the verdicts, but no exact area for an answer, a channel or a
 /// doubt, because that could reveal a home's choice. `full` has every figure.
+#[convert(from = Edition)]
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum ResultEdition {
@@ -38,32 +39,15 @@ enum ResultEdition {
     Full,
 }
 
-impl From<Edition> for ResultEdition {
-    fn from(edition: Edition) -> Self {
-        match edition {
-            Edition::Public => Self::Public,
-            Edition::Full => Self::Full,
-        }
-    }
-}
-
 /// `implied` if the head counts prove the outcome, whichever participants are behind them.
 /// Otherwise `attested`, and checking the area takes the full record. That is normal in a close
 /// vote, so do not show it as a warning.
+#[convert(from = AreaCheck)]
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum ItemAreaCheck {
     Implied,
     Attested,
-}
-
-impl From<AreaCheck> for ItemAreaCheck {
-    fn from(check: AreaCheck) -> Self {
-        match check {
-            AreaCheck::Implied => Self::Implied,
-            AreaCheck::Attested => Self::Attested,
-        }
-    }
 }
 
 /// The result of a poll.

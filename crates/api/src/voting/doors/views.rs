@@ -90,76 +90,58 @@ impl From<Registration> for HomeRegistration {
 }
 
 /// A request for a new slip or a paper ballot.
+#[convert(from = doors::DoorRequest)]
 #[response]
 struct DoorRequest {
     id: String,
+    #[maps_to(kind)]
     wants: RequestKind,
     state: RequestState,
     /// The kinds of help that were asked for. `sms`, `post` and `proxy` come with a phone number.
     ways: Vec<Way>,
     /// Whether the request was made with the voter's slip. If not, anybody could have typed the
     /// address, so ask the owner before replacing the slip.
+    #[maps_to(has_slip)]
     with_slip: bool,
     /// Whether the owner is away and expects a call instead of a visit.
+    #[maps_to(is_remote)]
     away: bool,
     /// Whether staff have approved an address to post the ballot to.
+    #[maps_to(has_approved_address)]
     has_address: bool,
+    #[maps_to(requested_at)]
     since: Rfc3339,
     /// The time by which the owner was promised a visit or a call.
+    #[maps_to(due_at)]
     due: Rfc3339,
 }
 
-impl From<doors::DoorRequest> for DoorRequest {
-    fn from(request: doors::DoorRequest) -> Self {
-        Self {
-            id: request.id.into(),
-            wants: request.kind,
-            state: request.state,
-            ways: request.ways,
-            with_slip: request.has_slip,
-            away: request.is_remote,
-            has_address: request.has_approved_address,
-            since: to_rfc3339(request.requested_at),
-            due: to_rfc3339(request.due_at),
-        }
-    }
-}
-
 /// A visit to a household.
+#[convert(from = doors::Visit)]
 #[response]
 struct Visit {
+    #[maps_to(row.id)]
     id: String,
     outcome: Outcome,
+    #[maps_to(row.visited_at)]
     at: Rfc3339,
     /// The account of the person who made the visit.
+    #[maps_to(row.visited_by)]
     by: String,
     /// The name of the person who made the visit.
     visitor: String,
+    #[maps_to(row.come_back_at)]
     come_back_at: Option<Rfc3339>,
+    #[maps_to(row.has_photo)]
     has_photo: bool,
     /// Whether this visit contradicts the recorded delivery, because it reports a second handover
     /// or a later refusal.
+    #[maps_to(has_conflict)]
     conflicts: bool,
     /// Present and true if the voter asked for a paper ballot during this visit and has since
     /// received one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     got_paper: bool,
-}
-
-impl From<doors::Visit> for Visit {
-    fn from(visit: doors::Visit) -> Self {
-        Self {
-            id: visit.row.id.into(),
-            outcome: visit.outcome,
-            at: to_rfc3339(visit.row.visited_at),
-            by: visit.row.visited_by.into(),
-            visitor: visit.visitor,
-            come_back_at: visit.row.come_back_at.map(to_rfc3339),
-            has_photo: visit.row.has_photo,
-            conflicts: visit.has_conflict,
-            got_paper: visit.got_paper,
-        }
-    }
 }
 
 impl From<Home> for HomeView {
@@ -197,10 +179,12 @@ impl From<Home> for HomeView {
 }
 
 /// One of a voter's flats.
+#[convert(from = &Flat)]
 #[response(as = VoterFlat)]
 pub(super) struct FlatView {
     /// The voter's number on the roll.
     number: i64,
+    #[maps_to(unit)]
     address: Address,
     /// Masked name.
     name: String,
@@ -208,16 +192,4 @@ pub(super) struct FlatView {
     is_main: bool,
     /// Up to five of the voter's other flats, with the main one first.
     others: Vec<Address>,
-}
-
-impl From<&Flat> for FlatView {
-    fn from(flat: &Flat) -> Self {
-        Self {
-            number: flat.number,
-            address: flat.unit.clone().into(),
-            name: flat.name.clone(),
-            is_main: flat.is_main,
-            others: flat.others.iter().cloned().map(Address::from).collect(),
-        }
-    }
 }

@@ -43,6 +43,7 @@ struct NewVisit {
 }
 
 /// The person who received a slip.
+#[convert(into = Recipient)]
 #[request]
 struct SlipRecipient {
     #[schema(max_length = 40, nullable = false)]
@@ -69,13 +70,7 @@ impl NewVisit {
         let at = parse_time_field("at", &at)?;
         let come_back_at =
             come_back_at.map(|at| parse_time_field("come_back_at", &at)).transpose()?;
-        let recipient =
-            recipient.map(|SlipRecipient { name, relation, signed_stub, signature }| Recipient {
-                name,
-                relation,
-                signed_stub,
-                signature,
-            });
+        let recipient = recipient.map(Recipient::from);
 
         let photo = photo.map(|text| STANDARD.decode(text)).transpose();
         let photo =

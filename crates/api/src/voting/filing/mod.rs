@@ -90,6 +90,8 @@ struct FilingItem {
 }
 
 /// The parts of the minutes that the service cannot fill in itself.
+#[convert(into = filing::Minutes)]
+#[convert(from = filing::Minutes)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct Minutes {
@@ -219,7 +221,7 @@ fn show_filing(call: StaffCall) -> PendingAnswer {
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
             lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
 
-        let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
+        let minutes = filing::read_minutes(ctx, &poll)?.into();
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
         let later = chronology::list_added_after_filing(ctx, &poll)?;
@@ -227,7 +229,6 @@ fn show_filing(call: StaffCall) -> PendingAnswer {
             .into_iter()
             .map(|memo| OfficeContactView::new(memo, counted_at, &revisions, &later))
             .collect();
-        let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;
 
@@ -256,8 +257,7 @@ fn write_minutes(call: StaffCall, body: Body<Minutes>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let version = version?;
-        let Minutes { host, recorder, guests, remarks } = body.read()?;
-        let minutes = filing::Minutes { host, recorder, guests, remarks };
+        let minutes = filing::Minutes::from(body.read()?);
         filing::write_minutes(ctx, access, &poll, version, &minutes)?;
         Ok(reply::no_content())
     })

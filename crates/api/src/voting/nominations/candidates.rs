@@ -24,6 +24,7 @@ pub(super) enum DoubtKind {
 enum_schemas!(DoubtKind as "OrderDoubtKind");
 
 /// A candidate in the proposed list.
+#[convert(from = ListedCandidate)]
 #[response(as = ToBePublished)]
 struct ProposedCandidate {
     /// The nomination's number.
@@ -34,13 +35,6 @@ struct ProposedCandidate {
     /// after this one. Missing if the strokes decide every comparison.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     can_swap_with: Vec<String>,
-}
-
-impl From<ListedCandidate> for ProposedCandidate {
-    fn from(candidate: ListedCandidate) -> Self {
-        let ListedCandidate { number, name, building, can_swap_with } = candidate;
-        Self { number, name, building, can_swap_with }
-    }
 }
 
 /// The candidates at one position in the stroke-count order. There are several if stroke count
@@ -94,6 +88,7 @@ impl From<CandidateDraw> for Lot {
 }
 
 /// An accepted nomination that conflicts with the latest roll or the committee.
+#[convert(from = nominations::DoubtedCandidate)]
 #[response]
 struct DoubtedCandidate {
     /// The nomination's id.
@@ -102,16 +97,6 @@ struct DoubtedCandidate {
     name: String,
     /// Whether the candidate is missing from the roll, is nominated twice or already has a seat.
     doubt: nominations::RollDoubt,
-}
-
-impl From<nominations::DoubtedCandidate> for DoubtedCandidate {
-    fn from(candidate: nominations::DoubtedCandidate) -> Self {
-        Self {
-            nomination: candidate.nomination.into(),
-            name: candidate.name,
-            doubt: candidate.doubt,
-        }
-    }
 }
 
 /// The list of candidates as it would be published now.

@@ -10,6 +10,8 @@ use yepiao_server::prelude::{request, response};
 use yepiao_server::views::rolls::Address;
 
 /// Year and month of birth.
+#[convert(into = Birth)]
+#[convert(from = Birth)]
 #[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BirthMonth {
@@ -22,6 +24,8 @@ pub(super) struct BirthMonth {
 
 /// Answers to the form's eligibility questions. For every question, `true` counts against the
 /// nominee.
+#[convert(into = Statements)]
+#[convert(from = Statements)]
 #[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct StatementAnswers {
@@ -122,22 +126,15 @@ impl From<NominationForm> for FormInput {
 
 impl From<DraftNominationForm> for FormInput {
     fn from(form: DraftNominationForm) -> Self {
-        let answers = form.statements;
         Self {
             sex: form.sex,
-            birth: Birth { year: form.birth.year, month: form.birth.month },
+            birth: form.birth.into(),
             political_status: form.political_status,
             education: form.education,
             occupation: form.occupation,
             resume: form.resume,
             plans: form.plans,
-            statements: Statements {
-                serves_property_company: answers.serves_property_company,
-                owes_property_fee: answers.owes_property_fee,
-                owes_maintenance_fund: answers.owes_maintenance_fund,
-                illegal_building: answers.illegal_building,
-                dishonest_or_convicted: answers.dishonest_or_convicted,
-            },
+            statements: form.statements.into(),
             pledged: form.pledged,
             publishable: form.publishable,
             surname_len: form.surname.map(|characters| usize::from(characters.clamp(1, 4))),
@@ -169,11 +166,10 @@ pub(super) struct SubmittedForm {
 
 impl From<&Form> for SubmittedForm {
     fn from(form: &Form) -> Self {
-        let statements = form.statements;
         Self {
             name: form.name.clone(),
             sex: form.sex,
-            birth: BirthMonth { year: form.birth.year, month: form.birth.month },
+            birth: form.birth.into(),
             political_status: form.political_status.clone(),
             education: form.education.clone(),
             occupation: form.occupation.clone(),
@@ -182,13 +178,7 @@ impl From<&Form> for SubmittedForm {
             resume: form.resume.clone(),
             plans: form.plans.clone(),
             photo: form.photo.map(|photo| photo.to_string()),
-            statements: StatementAnswers {
-                serves_property_company: statements.serves_property_company,
-                owes_property_fee: statements.owes_property_fee,
-                owes_maintenance_fund: statements.owes_maintenance_fund,
-                illegal_building: statements.illegal_building,
-                dishonest_or_convicted: statements.dishonest_or_convicted,
-            },
+            statements: form.statements.into(),
             pledged: form.pledged,
             publishable: form.publishable,
         }

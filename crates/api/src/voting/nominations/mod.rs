@@ -80,6 +80,7 @@ impl From<Row> for Nomination {
 }
 
 /// Number and secret of a new nomination. They cannot be shown again.
+#[convert(from = nominations::NominationCredentials)]
 #[response(as = NominationMade)]
 struct CreatedNomination {
     /// The nomination's id.
@@ -87,17 +88,12 @@ struct CreatedNomination {
     /// A reference number of 8 characters, of which the last is a check character. It gives no
     /// access to the nomination.
     #[schema(example = "K7P4-92XD")]
+    #[maps_to(number.grouped())]
     number: String,
     /// The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
     /// the nominee should have it.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
-}
-
-impl From<nominations::NominationCredentials> for CreatedNomination {
-    fn from(access: nominations::NominationCredentials) -> Self {
-        Self { id: access.id.into(), number: access.number.grouped(), secret: access.secret }
-    }
 }
 
 /// Builds the response to an update, which contains the nomination and its new version.

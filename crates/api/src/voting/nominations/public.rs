@@ -20,20 +20,17 @@ struct PublicPhotoPath {
 }
 
 /// A published candidate who is no longer standing.
+#[convert(from = nominations::DroppedCandidate)]
 #[response]
 struct DroppedCandidate {
     /// The candidate's position in the published order, starting at 0.
+    #[maps_to(position)]
     candidate: usize,
     /// Either `withdrawn` or `rejected`.
+    #[maps_to(status)]
     standing: NominationStatus,
     /// Why the chair removed the nominee. Missing unless they were removed.
     removal: Option<nominations::RemovalCause>,
-}
-
-impl From<nominations::DroppedCandidate> for DroppedCandidate {
-    fn from(dropped: nominations::DroppedCandidate) -> Self {
-        Self { candidate: dropped.position, standing: dropped.status, removal: dropped.removal }
-    }
 }
 
 /// The published list of candidates.

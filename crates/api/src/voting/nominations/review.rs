@@ -108,18 +108,15 @@ struct StoredPhoto {
 }
 
 /// The owner registration that supplied the phone number with which the nominee was verified.
+#[convert(from = Approval)]
 #[response]
 struct NomineeRegistration {
     /// The name of the staff member who approved it.
+    #[maps_to(by)]
     approved_by: String,
     /// When it was approved, which is at most 90 days before the nomination.
+    #[maps_to(at)]
     approved_at: Rfc3339,
-}
-
-impl From<Approval> for NomineeRegistration {
-    fn from(approval: Approval) -> Self {
-        Self { approved_by: approval.by, approved_at: to_rfc3339(approval.at) }
-    }
 }
 
 /// The personal data of a nomination.

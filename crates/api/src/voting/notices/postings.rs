@@ -42,6 +42,7 @@ struct ObservationQuery {
 }
 
 /// A record of whether a notice was posted at one place at one time.
+#[convert(from = rows::Posting)]
 #[response]
 struct Posting {
     id: String,
@@ -52,21 +53,8 @@ struct Posting {
     /// The account that created this record.
     recorded_by: String,
     /// SHA-256 of the photo, hexadecimal.
+    #[maps_to(photo_digest)]
     photo: String,
-}
-
-impl From<rows::Posting> for Posting {
-    fn from(row: rows::Posting) -> Self {
-        Self {
-            id: row.id.into(),
-            place: row.place,
-            seen: row.seen,
-            at: to_rfc3339(row.at),
-            recorded_at: to_rfc3339(row.recorded_at),
-            recorded_by: row.recorded_by.into(),
-            photo: row.photo_digest,
-        }
-    }
 }
 
 pub(super) fn routes(router: &mut Router) {

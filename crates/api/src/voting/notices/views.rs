@@ -81,21 +81,13 @@ impl From<PostingSummary> for PostingStatus {
 }
 
 /// A place where a frozen notice no longer has to be posted.
+#[convert(from = &meaning::DroppedPlace)]
 #[response]
 struct DroppedPlace {
     place: String,
     /// The chair's reason.
     reason: String,
     at: Rfc3339,
-}
-
-fn list_dropped_places(notice: &notice_records::Notice) -> Vec<DroppedPlace> {
-    let to_view = |meaning::DroppedPlace { place, reason, at }| DroppedPlace {
-        place,
-        reason,
-        at: to_rfc3339(at),
-    };
-    notice.dropped_places().iter().cloned().map(to_view).collect()
 }
 
 /// A notice.
@@ -185,7 +177,7 @@ impl Notice {
         Ok(Self {
             main_place: boards.map(|boards| boards.main),
             relayed_by: notice.find_mark(ctx)?,
-            dropped_places: list_dropped_places(&notice),
+            dropped_places: notice.dropped_places().iter().map(DroppedPlace::from).collect(),
             delivery: notice.is_delivery(),
             id: notice.row.id.into(),
             poll: notice.row.poll_id.into(),
@@ -238,7 +230,7 @@ impl PublicNotice {
             notice_records::posting_summary(ctx, &notice, now)?.ok_or(Error::NotFound)?;
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
-            dropped_places: list_dropped_places(&notice),
+            dropped_places: notice.dropped_places().iter().map(DroppedPlace::from).collect(),
             digest: notice.row.digest.unwrap_or_default(),
             poll: notice.row.poll_id.into(),
             kind: notice.row.kind,

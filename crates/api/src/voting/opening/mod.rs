@@ -68,9 +68,11 @@ struct OpeningView {
 }
 
 /// A poll step that the service runs automatically at a scheduled time.
+#[convert(from = schedule::Timer)]
 #[response(as = Due)]
 struct ScheduledStep {
     action: TimerAction,
+    #[maps_to(due_at)]
     at: Rfc3339,
     done_at: Option<Rfc3339>,
     /// The error code, if the step failed at its scheduled time.
@@ -111,17 +113,11 @@ fn opening_reply(
     status: u16,
     row: &Row,
 ) -> Result<yepiao_flows::accounts::idempotency::Reply> {
-    let to_step = |timer: schedule::Timer| ScheduledStep {
-        action: timer.action,
-        at: to_rfc3339(timer.due_at),
-        done_at: timer.done_at.map(to_rfc3339),
-        refused: timer.refused,
-    };
     let view = OpeningView {
         digest: Digest::of(row.opening.as_bytes()).to_string(),
         phi: row.phi.clone(),
         prepared_at: to_rfc3339(row.prepared_at),
-        due: schedule::list_timers(ctx, &row.poll_id)?.into_iter().map(to_step).collect(),
+        due: schedule::list_timers(ctx, &row.poll_id)?.into_iter().map(Into::into).collect(),
         service_key: opening::service_key::is_held(ctx, &row.poll_id)?,
     };
     reply::json(status, &view)

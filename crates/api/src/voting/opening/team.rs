@@ -59,29 +59,22 @@ struct Team {
 }
 
 /// A member of a poll's team.
+#[convert(from = Member)]
 #[response]
 struct TeamMember {
     /// The member's number. The chair has number 1.
+    #[maps_to(row.place)]
     place: i64,
+    #[maps_to(row.name)]
     name: String,
+    #[maps_to(row.side)]
     side: Side,
     state: MemberState,
     /// Missing until the invitation is accepted.
+    #[maps_to(row.account_id)]
     account: Option<String>,
+    #[maps_to(row.is_trustee)]
     is_trustee: bool,
-}
-
-impl From<Member> for TeamMember {
-    fn from(member: Member) -> Self {
-        Self {
-            place: member.row.place,
-            name: member.row.name,
-            side: member.row.side,
-            state: member.state,
-            account: member.row.account_id.map(String::from),
-            is_trustee: member.row.is_trustee,
-        }
-    }
 }
 
 /// The invitations of the colleagues who are new to the team and have no account.

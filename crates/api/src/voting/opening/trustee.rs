@@ -30,22 +30,19 @@ struct CeremonyMessageBody {
 }
 
 /// The key ceremony as a trustee sees it.
+#[convert(from = TrusteeCeremony)]
 #[response]
 struct TrusteeView {
     /// The poll's id.
+    #[maps_to(seat.poll_id)]
     poll: String,
     /// The poll's title.
     title: String,
     /// The trustee's number, starting at 1.
+    #[maps_to(seat.place)]
     place: i64,
+    #[maps_to(state)]
     table: TrusteeTable,
-}
-
-impl From<TrusteeCeremony> for TrusteeView {
-    fn from(ceremony: TrusteeCeremony) -> Self {
-        let TrusteeCeremony { seat, title, state } = ceremony;
-        Self { poll: seat.poll_id.into(), title, place: seat.place, table: state.into() }
-    }
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -5,6 +5,7 @@ use yepiao_flows::voting::balloting::opening::trustees::{self, CeremonyState, Li
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
+use yepiao_store::voting::trustee;
 
 /// The trustees to appoint for a poll.
 #[request]
@@ -55,6 +56,7 @@ pub(super) struct TrusteeTable {
 }
 
 /// A trustee.
+#[convert(from = trustee::TrusteeRow)]
 #[response]
 struct TrusteeSeat {
     /// The trustee's number, starting at 1.
@@ -66,6 +68,7 @@ struct TrusteeSeat {
 }
 
 /// A key ceremony message from a trustee.
+#[convert(from = trustee::Message)]
 #[response]
 struct TrusteeMessage {
     /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
@@ -78,17 +81,6 @@ struct TrusteeMessage {
 
 impl From<CeremonyState> for TrusteeTable {
     fn from(state: CeremonyState) -> Self {
-        let to_seat = |seat: yepiao_store::voting::trustee::TrusteeRow| TrusteeSeat {
-            place: seat.place,
-            name: seat.name,
-            member: seat.member,
-        };
-        let message = |message: yepiao_store::voting::trustee::Message| TrusteeMessage {
-            step: message.step,
-            place: message.place,
-            message: message.message,
-        };
-
         Self {
             threshold: state.ceremony.threshold,
             digest: state
@@ -97,8 +89,8 @@ impl From<CeremonyState> for TrusteeTable {
                 .as_ref()
                 .map(|list| Digest::of(list.as_bytes()).to_string()),
             list: state.ceremony.list,
-            trustees: state.seats.into_iter().map(to_seat).collect(),
-            messages: state.messages.into_iter().map(message).collect(),
+            trustees: state.seats.into_iter().map(TrusteeSeat::from).collect(),
+            messages: state.messages.into_iter().map(TrusteeMessage::from).collect(),
         }
     }
 }

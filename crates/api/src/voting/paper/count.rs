@@ -18,6 +18,7 @@ use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::count_sheet::html;
 use yepiao_server::render::print::frame::Frame;
+use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::rulings::RulingObstacle;
 use yepiao_store::Timestamp;
 
@@ -68,31 +69,21 @@ struct Papers {
 }
 
 /// A colleague who may count. Once one of them has entered totals, the others are not listed.
+#[convert(from = counters::Partner)]
 #[response]
 struct PaperPartner {
     name: String,
     obstacle: Option<RulingObstacle>,
 }
 
-impl From<counters::Partner> for PaperPartner {
-    fn from(counters::Partner { name, obstacle }: counters::Partner) -> Self {
-        Self { name, obstacle: obstacle.map(RulingObstacle::from) }
-    }
-}
-
 /// A restart of the count before its sheet was sealed.
+#[convert(from = paper_count::CountRestart)]
 #[response]
 struct PaperRestart {
     at: Rfc3339,
     /// The teller who restarted the count.
     by: String,
     reason: String,
-}
-
-impl From<paper_count::CountRestart> for PaperRestart {
-    fn from(restart: paper_count::CountRestart) -> Self {
-        Self { at: to_rfc3339(restart.at), by: restart.by, reason: restart.reason }
-    }
 }
 
 /// The reason for restarting a count.
@@ -132,6 +123,7 @@ impl Papers {
 
 /// The number of paper ballots by state: printed = issued + unused, issued = returned +
 /// outstanding, returned = valid + void + duplicate.
+#[convert(from = Serials)]
 #[response]
 struct PaperBalance {
     printed: u64,
@@ -142,14 +134,6 @@ struct PaperBalance {
     valid: u64,
     void: u64,
     duplicate: u64,
-}
-
-impl From<Serials> for PaperBalance {
-    fn from(serials: Serials) -> Self {
-        let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
-            serials;
-        Self { printed, issued, unused, returned, outstanding, valid, void, duplicate }
-    }
 }
 
 /// A teller who has counted the paper ballots.
@@ -182,6 +166,7 @@ struct PaperTally {
 }
 
 /// The number of paper ballots of each kind that the teller counted by hand.
+#[convert(into = Pile)]
 #[request]
 struct PaperPile {
     /// Paper ballots that were printed but not issued.
@@ -194,6 +179,8 @@ struct PaperPile {
 }
 
 /// The totals for a question.
+#[convert(into = QuestionTotals)]
+#[convert(from = QuestionTotals)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = PaperCounted)]
@@ -210,6 +197,8 @@ struct PaperQuestionTotals {
 }
 
 /// A number of people and their area in 0.01 m².
+#[convert(into = Weight)]
+#[convert(from = Weight)]
 #[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PaperWeight {
@@ -217,43 +206,11 @@ struct PaperWeight {
     area: u64,
 }
 
-impl From<PaperWeight> for Weight {
-    fn from(weight: PaperWeight) -> Self {
-        Self { people: weight.people, area: weight.area }
-    }
-}
-
-impl From<Weight> for PaperWeight {
-    fn from(weight: Weight) -> Self {
-        Self { people: weight.people, area: weight.area }
-    }
-}
-
-impl From<PaperQuestionTotals> for QuestionTotals {
-    fn from(totals: PaperQuestionTotals) -> Self {
-        Self {
-            options: totals.options.into_iter().map(Weight::from).collect(),
-            valid: totals.valid.into(),
-            blank: totals.blank.into(),
-            invalid: totals.invalid.into(),
-        }
-    }
-}
-
-impl From<QuestionTotals> for PaperQuestionTotals {
-    fn from(totals: QuestionTotals) -> Self {
-        Self {
-            options: totals.options.into_iter().map(PaperWeight::from).collect(),
-            valid: totals.valid.into(),
-            blank: totals.blank.into(),
-            invalid: totals.invalid.into(),
-        }
-    }
-}
-
 /// The totals on which two tellers agree.
+#[convert(from = paper_count::SheetData)]
 #[response]
 struct PaperTotals {
+    #[maps_to(serials)]
     balance: PaperBalance,
     tellers: Vec<PaperTeller>,
     questions: Vec<PaperQuestionTotals>,
@@ -421,14 +378,9 @@ fn describe_draft(call: StaffCall, body: Body<PaperDraft>) -> PendingAnswer {
 #[responds(200, "Entered", Papers)]
 fn submit_totals(call: StaffCall, body: Body<PaperTally, LARGE_BODY_LIMIT>) -> PendingAnswer {
     call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
-        let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions, method } =
-            body.read()?;
+        let PaperTally { pile, questions, method } = body.read()?;
         let method = method.unwrap_or(CountMethod::Independent);
-        let pile = Pile { unused, valid, void, duplicate };
-        let tally = paper_count::Tally {
-            pile,
-            questions: questions.into_iter().map(QuestionTotals::from).collect(),
-        };
+        let tally = paper_count::Tally { pile: pile.into(), questions: convert_all(questions) };
         let state = paper_count::submit_tally(ctx, access, &poll, &tally, method)?;
         reply::json(200, &Papers::new(ctx, access, &poll, state)?)
     })
@@ -448,13 +400,7 @@ fn show_totals(call: StaffCall) -> PendingAnswer {
     call.query_with_poll(move |ctx, access, poll| {
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
-        let totals = paper_count::totals(ctx, &poll)?;
-        let view = PaperTotals {
-            balance: totals.serials.into(),
-            tellers: totals.tellers.into_iter().map(PaperTeller::from).collect(),
-            questions: totals.questions.into_iter().map(PaperQuestionTotals::from).collect(),
-        };
-        reply::json(200, &view)
+        reply::json(200, &PaperTotals::from(paper_count::totals(ctx, &poll)?))
     })
 }
 

@@ -79,6 +79,7 @@ struct NewIssue {
 }
 
 /// A voter who gets a paper ballot.
+#[convert(into = PaperRequest)]
 #[request(as = WantedPaper)]
 struct PaperRecipient {
     /// The voter's number on the roll.
@@ -95,12 +96,15 @@ struct IssuedPaperList {
 }
 
 /// A paper ballot issued to a voter.
+#[convert(from = IssuedPaper)]
 #[response(as = PaperIssued)]
 struct IssuedPaperView {
     /// The voter's number on the roll.
     number: i64,
+    #[maps_to(unit.to_string())]
     room: String,
     /// The same flat as `room`, as a structured address.
+    #[maps_to(unit)]
     address: Address,
     /// Masked name.
     name: String,
@@ -108,13 +112,6 @@ struct IssuedPaperView {
     area: i64,
     /// The serial on the envelope: `ABCD-EFGH`.
     serial: String,
-}
-
-impl From<IssuedPaper> for IssuedPaperView {
-    fn from(issued: IssuedPaper) -> Self {
-        let IssuedPaper { number, unit, name, area, serial, .. } = issued;
-        Self { number, room: unit.to_string(), address: unit.into(), name, area, serial }
-    }
 }
 
 /// Identifies a paper ballot.
@@ -285,11 +282,9 @@ fn issue_papers(call: StaffCall, body: Body<NewIssue>) -> PendingAnswer {
             box_names,
             ..
         } = body.read()?;
-        let to_request =
-            |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
         let recipients = match (voters, building) {
             (Some(voters), None) => {
-                Recipients::Voters { list: voters.into_iter().map(to_request).collect(), reissue }
+                Recipients::Voters { list: voters.into_iter().map(Into::into).collect(), reissue }
             }
             (None, Some(building)) => Recipients::Building { building, stair },
             _ => return Err(Refusal::Field { field: "voters", reason: FieldError::Empty }.into()),

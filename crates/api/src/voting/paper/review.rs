@@ -34,18 +34,15 @@ struct EnvelopeReview {
 }
 
 /// An envelope that was looked up by its serial.
+#[convert(from = Standing)]
 #[response]
 struct FoundEnvelope {
     serial: String,
+    #[maps_to(unit)]
     address: Address,
     /// Missing if the envelope has not been recorded.
+    #[maps_to(status)]
     fate: Option<PaperStatus>,
-}
-
-impl From<Standing> for FoundEnvelope {
-    fn from(Standing { serial, unit, status }: Standing) -> Self {
-        Self { serial, address: unit.into(), fate: status }
-    }
 }
 
 /// An envelope that counts, although a fault was found after it was recorded.
@@ -132,15 +129,19 @@ struct DoubleReturn {
 }
 
 /// One of a voter's valid envelopes.
+#[convert(from = doubles::Contender)]
 #[response]
 struct DoubleEnvelope {
     serial: String,
     /// The name of the teller who issued the ballot.
+    #[maps_to(issuer)]
     issued_by: String,
     issued_at: Rfc3339,
     /// Whether it was issued after another of these envelopes.
+    #[maps_to(is_replacement)]
     replacement: bool,
     /// Whether this is the envelope that currently counts.
+    #[maps_to(is_counted)]
     counts: bool,
 }
 
@@ -163,13 +164,7 @@ impl DoubleReturn {
     ) -> Result<Self, Error> {
         let unit = double.load_address(ctx, poll)?;
         let unsettled = double.is_unsettled();
-        let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
-            serial: contender.serial,
-            issued_by: contender.issuer,
-            issued_at: to_rfc3339(contender.issued_at),
-            replacement: contender.is_replacement,
-            counts: contender.is_counted,
-        });
+        let envelopes = double.list_contenders(ctx)?.into_iter().map(DoubleEnvelope::from);
         let proposal = double.proposal.map(|choice| EnvelopeChoice {
             serial: choice.serial,
             by: choice.by.name().to_owned(),

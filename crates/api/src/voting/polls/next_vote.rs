@@ -50,6 +50,7 @@ struct HandoverRoll {
 }
 
 /// A teller or canvasser.
+#[convert(from = next_vote::StaffMember)]
 #[response]
 struct HandoverStaff {
     account: String,
@@ -58,6 +59,7 @@ struct HandoverStaff {
 }
 
 /// The trustees of the earlier poll.
+#[convert(from = next_vote::TrusteeProposal)]
 #[response]
 struct HandoverTrustees {
     names: Vec<String>,
@@ -75,11 +77,6 @@ impl Handover {
                 changed_units,
             }
         };
-        let to_staff = |next_vote::StaffMember { account, name, role }| HandoverStaff {
-            account: account.into(),
-            name,
-            role,
-        };
 
         Ok(Self {
             title: last.row.title.clone(),
@@ -88,10 +85,8 @@ impl Handover {
             rules: CommunityRules::new(&last.row.community_id, handover.rules)?,
             contact: last.contact.as_ref().map(PollContact::from),
             notice_places: handover.notice_places,
-            staff: handover.staff.into_iter().map(to_staff).collect(),
-            trustees: handover.trustees.map(|next_vote::TrusteeProposal { names, needed }| {
-                HandoverTrustees { names, needed }
-            }),
+            staff: handover.staff.into_iter().map(HandoverStaff::from).collect(),
+            trustees: handover.trustees.map(HandoverTrustees::from),
             erased: handover.is_erased,
         })
     }

@@ -164,10 +164,12 @@ struct ObjectedFlat {
 }
 
 /// A voter and the ballots cast in their name.
+#[convert(from = VoterCasts)]
 #[response]
 struct ObjectedVoter {
     voter: RollVoter,
     /// Oldest first.
+    #[maps_to(casts)]
     ballots: Vec<ObjectedBallot>,
     /// The signed proof of participation (参加证明). Present if the result is published and a ballot
     /// from this voter was counted.
@@ -175,6 +177,7 @@ struct ObjectedVoter {
 }
 
 /// When and how a ballot was cast. The choices on it remain secret.
+#[convert(from = Cast)]
 #[response]
 struct ObjectedBallot {
     /// When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
@@ -186,20 +189,8 @@ struct ObjectedBallot {
     /// The names of the witnesses. For a paper ballot, the teller who entered it.
     witnesses: Vec<String>,
     /// Whether the ballot counts. False if it was voided or replaced.
+    #[maps_to(is_counted)]
     stands: bool,
-}
-
-impl From<VoterCasts> for ObjectedVoter {
-    fn from(VoterCasts { voter, casts, extract }: VoterCasts) -> Self {
-        let to_view = |Cast { at, channel, level, witnesses, is_counted }| ObjectedBallot {
-            at: to_rfc3339(at),
-            channel,
-            level,
-            witnesses,
-            stands: is_counted,
-        };
-        Self { voter: voter.into(), ballots: casts.into_iter().map(to_view).collect(), extract }
-    }
 }
 
 /// An answer to an objection. All its fields except `voters` are published.
@@ -209,6 +200,7 @@ impl From<VoterCasts> for ObjectedVoter {
 /// `disputed` votes. One to the result admits a miscount if paper ballots were counted and you
 /// dispute any votes, or answer `upheld` without `disputed`. After voting ends, a new answer can
 /// only add to them.
+#[convert(into = objections::Answer)]
 #[request]
 struct NewAnswer {
     /// `upheld`, `partly` or `rejected`.
@@ -253,17 +245,8 @@ struct AnsweredObjections {
     awaiting: Option<Awaited>,
 }
 
-impl From<NewAnswer> for objections::Answer {
-    fn from(
-        NewAnswer { decision, summary, answer, disputed, voters, miscount }: NewAnswer,
-    ) -> Self {
-        let disputed = disputed
-            .map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
-        Self { decision, summary, answer, disputed, voters, miscount }
-    }
-}
-
 /// A number of people and the total area that they own.
+#[convert(into = Weight)]
 #[request(as = Disputed)]
 #[derive(Clone, Copy)]
 struct DisputedWeight {
@@ -271,6 +254,7 @@ struct DisputedWeight {
     people: u64,
     /// Area in 0.01 m².
     #[schema(minimum = 0)]
+    #[maps_to(area)]
     area_centi_m2: u64,
 }
 

@@ -17,12 +17,14 @@ use yepiao_store::voting::poll;
 use crate::voting::polls::{PollListItem, parse_cursor, steps, to_poll_page};
 
 /// An entry in the list of public polls across all communities.
+#[convert(from = poll::PublicPoll)]
 #[response(as = PublicPollInList)]
 struct PublicPollListItem {
     id: String,
     title: String,
     /// The poll's state.
     state: Phase,
+    #[maps_to(community)]
     community_name: String,
 }
 
@@ -53,15 +55,9 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
 
         let cursor = TimeCursor { at, id: &id };
         let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), cursor, limit)?;
-        let to_item = |row: poll::PublicPoll| PublicPollListItem {
-            id: row.id.into(),
-            title: row.title,
-            state: row.state,
-            community_name: row.community,
-        };
         let key =
             |row: &poll::PublicPoll| [row.created_at.as_millis().to_string(), row.id.to_string()];
-        let page = Page::new(rows, limit, key, to_item);
+        let page = Page::new(rows, limit, key, PublicPollListItem::from);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }

@@ -29,6 +29,7 @@ struct PollRules {
 }
 
 /// A rule.
+#[convert(from = Cited)]
 #[response]
 struct Rule {
     /// The rule's key, for example `roll_publish_days`.
@@ -68,6 +69,7 @@ struct RuleOverride {
 }
 
 /// How reliable the source of an overriding value is.
+#[convert(into = Basis)]
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[schema(as = VariantBasis)]
 enum OverrideBasis {
@@ -79,14 +81,10 @@ enum OverrideBasis {
 
 impl From<RuleOverride> for Adjustment {
     fn from(rule_override: RuleOverride) -> Self {
-        let basis = match rule_override.basis {
-            OverrideBasis::S => Basis::S,
-            OverrideBasis::A => Basis::A,
-        };
         Self {
             key: rule_override.key,
             value: rule_override.value,
-            basis,
+            basis: rule_override.basis.into(),
             source: clean_text(&rule_override.source),
         }
     }
@@ -140,13 +138,7 @@ impl CommunityRules {
 fn list_rules(text: &str, owner: Entity<'_>) -> Result<Vec<Rule>> {
     let cited_rules = cited(&widen_rules(text)).or_inconsistent(owner, BROKEN_RULES)?;
 
-    let to_rule = |cited: Cited| Rule {
-        key: cited.key,
-        value: cited.value,
-        basis: cited.basis,
-        source: cited.source,
-    };
-    Ok(cited_rules.into_iter().map(to_rule).collect())
+    Ok(cited_rules.into_iter().map(Rule::from).collect())
 }
 
 fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {

@@ -80,6 +80,7 @@ struct GoBackBody {
 }
 
 /// The states to which a poll can return.
+#[convert(into = Phase)]
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum EarlierState {
@@ -97,6 +98,7 @@ struct Cancellation {
 }
 
 /// A step that a poll has taken.
+#[convert(from = Step)]
 #[response(as = StepTaken)]
 pub(super) struct StepView {
     at: Rfc3339,
@@ -129,15 +131,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
-    let to_view = |step: Step| StepView {
-        at: to_rfc3339(step.at),
-        action: step.action,
-        state: step.state,
-        round: step.round,
-        reason: step.reason,
-        override_reason: step.override_reason,
-    };
-    Page::new(steps, limit, |step| [step.seq.to_string()], to_view)
+    Page::new(steps, limit, |step| [step.seq.to_string()], StepView::from)
 }
 
 /// Publish a version of the roll (名册公示).
@@ -214,12 +208,7 @@ fn open_voting(call: StaffCall, body: Body<AdvanceBody>) -> PendingAnswer {
 fn go_back(call: StaffCall, body: Body<GoBackBody>) -> PendingAnswer {
     change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         let GoBackBody { to, reason } = body.read()?;
-        let target_phase = match to {
-            EarlierState::Draft => Phase::Draft,
-            EarlierState::RollPublished => Phase::RollPublished,
-            EarlierState::Nominating => Phase::Nominating,
-        };
-        Ok(polls::go_back(ctx, access, poll, target_phase, &reason)?)
+        Ok(polls::go_back(ctx, access, poll, to.into(), &reason)?)
     })
 }
 

@@ -13,6 +13,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// The result of the draw for one tie. Names are ordered by rank.
+#[convert(from = TieResult)]
 #[response(as = TieSettled)]
 struct TieOutcome {
     /// Candidates who get seats.
@@ -20,13 +21,8 @@ struct TieOutcome {
     /// Candidates who become alternates (候补), in order.
     alternates: Vec<String>,
     /// Candidates who become neither members nor alternates.
+    #[maps_to(unelected)]
     nothing: Vec<String>,
-}
-
-impl From<TieResult> for TieOutcome {
-    fn from(result: TieResult) -> Self {
-        Self { seats: result.seats, alternates: result.alternates, nothing: result.unelected }
-    }
 }
 
 /// A random draw between tied candidates. To verify it, run

@@ -112,9 +112,12 @@ struct CountingProgress {
 }
 
 /// A state on the timeline.
+#[convert(from = Milestone)]
 #[response(as = RoadStop)]
 struct TimelineMilestone {
+    #[maps_to(phase)]
     state: Phase,
+    #[maps_to(phase.names())]
     name: BilingualText,
     /// When the poll reached this state. Missing if the state has not been reached yet.
     reached_at: Option<Rfc3339>,
@@ -215,18 +218,13 @@ fn show_next_steps(call: StaffCall, query: QueryParams<TimelineQuery>) -> Pendin
 
         let calls = list_calls(ctx, &poll, next.as_ref(), count.as_ref())?;
 
-        let to_view = |milestone: Milestone| TimelineMilestone {
-            state: milestone.phase,
-            name: milestone.phase.names().into(),
-            reached_at: milestone.reached_at.map(to_rfc3339),
-        };
-        let stops = milestones.into_iter().map(to_view).collect();
+        let stops = milestones.into_iter().map(TimelineMilestone::from).collect();
 
         let voting = voting.map(|voting| VotingProgress {
             took_part: voting.turnout.took_part.into(),
             entitled: voting.turnout.entitled.into(),
             needed: voting.required_turnout.into(),
-            estimate: voting.estimate.as_ref().map(TurnoutEstimate::from),
+            estimate: voting.estimate.map(TurnoutEstimate::from),
             area_is_rounded: voting.is_area_rounded,
             extend_until: poll.find_extension_limit().map(to_rfc3339),
         });

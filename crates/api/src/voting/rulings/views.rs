@@ -6,6 +6,7 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 
 /// A proposed ruling. All its fields are published once it is confirmed.
+#[convert(into = rulings::Proposal)]
 #[request]
 pub(super) struct NewRuling {
     /// `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
@@ -31,21 +32,15 @@ pub(super) struct NewRuling {
     revokes: Option<i64>,
 }
 
-impl From<NewRuling> for rulings::Proposal {
-    fn from(new: NewRuling) -> Self {
-        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes } = new;
-        let order =
-            order.map(|AnnulmentOrder { issuer, number }| rulings::Order { issuer, number });
-        Self { kind, reason, items, witnesses, seals_broken, order, revokes }
-    }
-}
-
 /// A poll's rulings, and what you can do now.
+#[convert(from = rulings::Overview)]
 #[response]
 pub(super) struct Rulings {
     /// What must happen before the result can become final.
+    #[maps_to(awaited)]
     awaiting: Option<Awaited>,
     /// Whether a miscount was admitted that no ruling has settled.
+    #[maps_to(has_miscount)]
     miscount: bool,
     /// The items that voided, excluded or disputed ballots could change, and that no ruling has
     /// settled.
@@ -60,10 +55,12 @@ pub(super) struct Rulings {
     can_count: bool,
     /// Whether the chair has removed or reset every independent colleague since publishing the
     /// result. Rejecting an objection then adds a warning to it.
+    #[maps_to(is_chair_alone)]
     chair_alone: bool,
 }
 
 /// A kind of ruling that you can propose now.
+#[convert(from = rulings::RulingOption)]
 #[response]
 struct RulingOption {
     kind: RulingKind,
@@ -76,13 +73,16 @@ struct RulingOption {
 }
 
 /// A ruling that is waiting for a second person.
+#[convert(from = rulings::OpenProposal)]
 #[response]
 struct ProposedRuling {
     #[serde(flatten)]
     ruling: ResultRuling,
+    #[maps_to(obstacle.is_none())]
     can_confirm: bool,
     can_withdraw: bool,
     /// Whether the proposer still has to upload the order's scan.
+    #[maps_to(ruling.needs_scan())]
     needs_scan: bool,
     obstacle: Option<RulingObstacle>,
     /// The names of those who can confirm. If there is nobody, invite a supervisor with
@@ -90,40 +90,4 @@ struct ProposedRuling {
     confirmers: Vec<String>,
     /// What you can do if those people are missing or away.
     advice: Vec<BilingualText>,
-}
-
-impl From<rulings::OpenProposal> for ProposedRuling {
-    fn from(proposal: rulings::OpenProposal) -> Self {
-        Self {
-            can_confirm: proposal.obstacle.is_none(),
-            can_withdraw: proposal.can_withdraw,
-            needs_scan: proposal.ruling.needs_scan(),
-            obstacle: proposal.obstacle.map(RulingObstacle::from),
-            confirmers: proposal.confirmers,
-            advice: proposal.advice.into_iter().map(BilingualText::from).collect(),
-            ruling: proposal.ruling.into(),
-        }
-    }
-}
-
-impl From<rulings::RulingOption> for RulingOption {
-    fn from(option: rulings::RulingOption) -> Self {
-        let rulings::RulingOption { kind, items, rulings, needs_broken_seals } = option;
-        Self { kind, items, rulings, needs_broken_seals }
-    }
-}
-
-impl From<rulings::Overview> for Rulings {
-    fn from(overview: rulings::Overview) -> Self {
-        Self {
-            awaiting: overview.awaited,
-            miscount: overview.has_miscount,
-            doubtful_items: overview.doubtful_items,
-            options: overview.options.into_iter().map(Into::into).collect(),
-            proposals: overview.proposals.into_iter().map(Into::into).collect(),
-            rulings: overview.rulings.into_iter().map(Into::into).collect(),
-            can_count: overview.can_count,
-            chair_alone: overview.is_chair_alone,
-        }
-    }
 }

@@ -14,10 +14,10 @@ use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::{Majority, Subject};
 use yepiao_election::package::{AgendaItem, CommitteeVote, Scope, Warning};
 use yepiao_election::rules::CalendarFault;
-use yepiao_election::strike::{Strike, StrikeCause};
+use yepiao_election::strike::StrikeCause;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls::{self, Contact};
-use yepiao_macros::response;
+use yepiao_macros::{convert, response};
 use yepiao_store::Timestamp;
 
 use crate::http::reply;
@@ -255,35 +255,27 @@ struct MissedDeadlineView {
 }
 
 /// A candidate who was removed from the election after the announcement.
+#[convert(from = &polls::RemovedCandidate)]
 #[response(as = RemovedCandidate)]
 struct RemovedCandidateView {
     /// The candidate's zero-based position in the published order.
+    #[maps_to(strike.candidate)]
     candidate: usize,
     /// The name as on the ballot.
+    #[maps_to(strike.name)]
     name: String,
     /// Why the candidate was removed: `withdrew`, `ineligible` or `died`.
+    #[maps_to(strike.cause)]
     cause: StrikeCause,
+    #[maps_to(strike.reason)]
     reason: Option<String>,
     /// Who decided to remove the candidate. For a withdrawal, this is the candidate.
+    #[maps_to(strike.authority)]
     authority: String,
     at: Rfc3339,
     /// The index of the log entry that records the removal's digest. Missing until voting begins.
+    #[maps_to(log_index)]
     index: Option<i64>,
-}
-
-impl From<&polls::RemovedCandidate> for RemovedCandidateView {
-    fn from(removed: &polls::RemovedCandidate) -> Self {
-        let Strike { candidate, name, cause, reason, authority, .. } = removed.strike.clone();
-        Self {
-            candidate,
-            name,
-            cause,
-            reason,
-            authority,
-            at: to_rfc3339(removed.at),
-            index: removed.log_index,
-        }
-    }
 }
 
 /// The public data of a poll.
@@ -498,6 +490,8 @@ impl From<&polls::Poll> for Poll {
 
 /// The preparatory group's contact details for owners. They are public: printed on slips and shown
 /// on the owners' page.
+#[convert(into = Contact)]
+#[convert(from = &Contact)]
 #[response]
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -519,20 +513,6 @@ pub struct PollContact {
     #[serde(default)]
     #[schema(max_items = 4, example = json!(["社区服务站", "3栋门厅"]))]
     boxes: Vec<String>,
-}
-
-impl From<&Contact> for PollContact {
-    fn from(contact: &Contact) -> Self {
-        let Contact { name, phone, place, hours, boxes } = contact.clone();
-        Self { name, phone, place, hours, boxes }
-    }
-}
-
-impl From<PollContact> for Contact {
-    fn from(contact: PollContact) -> Self {
-        let PollContact { name, phone, place, hours, boxes } = contact;
-        Self { name, phone, place, hours, boxes }
-    }
 }
 
 /// Builds the response that contains a poll and its version.
