@@ -62,12 +62,12 @@ pub(crate) fn expand_paged(mut item: ItemStruct) -> TokenStream {
         fields.named.extend(page_fields.named);
     }
 
-    let name = &item.ident;
+    let ItemStruct { vis, ident: name, .. } = &item;
     quote! {
         #item
 
         impl #name {
-            fn page(&self) -> PageQuery {
+            #vis fn page(&self) -> PageQuery {
                 PageQuery::new(self.cursor.clone(), self.limit.clone())
             }
         }

@@ -60,8 +60,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(201, "The recovery codes", AddedAuthenticator)]
 async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>) -> Answer {
     let login = begin_reauthentication(&call).await?;
-    let NewAuthenticator { key, app_code, password, code } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewAuthenticator { key, app_code, password, code } = call.read_body(&body)?;
 
     // Leave out the password, because a stored reply keeps only a fast hash of its request.
     let request = Bytes::copy_from_slice(key.as_bytes());
@@ -90,8 +89,7 @@ async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>
 #[responds(204, "Removed")]
 async fn remove_authenticator(call: StaffCall<Caller>, body: Body<AuthenticatorRemoval>) -> Answer {
     let login = begin_reauthentication(&call).await?;
-    let AuthenticatorRemoval { password, code } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let AuthenticatorRemoval { password, code } = call.read_body(&body)?;
     if let Some(stored_reply) = call.find_stored_reply(Bytes::new()).await? {
         return Ok(reply::send(stored_reply));
     }

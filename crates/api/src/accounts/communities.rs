@@ -139,9 +139,7 @@ fn list_communities(
     query: QueryParams<CommunitiesQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = query.page().parse()?;
 
         let search = CommunitySearch {
             words: query.q.as_deref(),

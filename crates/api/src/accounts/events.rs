@@ -32,8 +32,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(200, "A page, oldest first", FeedPage)]
 fn list_events(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let [last_seen] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [last_seen]) = query.parse()?;
 
         let after = (!last_seen.is_empty()).then(|| EventId::new(&last_seen));
         let fetched = events::page(ctx, access, after.as_ref(), limit)?;

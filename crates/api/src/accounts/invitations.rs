@@ -101,8 +101,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(201, "The account", CreatedAccount)]
 async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
     call.check_attempt_limit()?;
-    let AcceptBody { secret, login, name, phone, password } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let AcceptBody { secret, login, name, phone, password } = call.read_body(&body)?;
     let password = std::sync::Arc::new(Password::new(password));
     let new_user = NewUser { login, name, phone };
 
@@ -134,7 +133,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
 #[responds(204, "Changed")]
 async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
-    let ResetBody { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
+    let ResetBody { secret, password } = call.read_body(&body)?;
     let password = std::sync::Arc::new(Password::new(password));
 
     let secret_copy = secret.clone();
@@ -159,7 +158,7 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
 #[responds(200, "The link", LinkDetails)]
 async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
-    let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
+    let LinkBody { secret } = call.read_body(&body)?;
     call.query_anonymous(move |ctx| {
         reply::json(200, &LinkDetails::from(join::get_details(ctx, &secret)?))
     })

@@ -172,7 +172,7 @@ async fn change_password(call: StaffCall<Caller>, body: Body<NewPassword>) -> An
     let account = call.write_value(|ctx, caller| Ok(access::load_account(ctx, caller)?)).await?;
     call.check_attempt_limit()?;
 
-    let NewPassword { old, password } = body.read().map_err(|failure| call.problem(failure))?;
+    let NewPassword { old, password } = call.read_body(&body)?;
     let new_password = Password::new(password);
     new_password.validate(&account.login).map_err(|refusal| call.problem(refusal.into()))?;
 

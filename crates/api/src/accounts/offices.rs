@@ -120,8 +120,7 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 #[responds(200, "A page, oldest first", Page<OfficeView>)]
 fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = offices::page(ctx, caller, &after, limit)?;
         let page = Page::new(rows, limit, |row| [row.id.to_string()], |row| OfficeView::from(&row));
         reply::json(200, &page)
@@ -179,8 +178,7 @@ fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> Pen
 #[responds(200, "A page, ordered by account", Page<OfficeStaffMember>)]
 fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = offices::staff_page(ctx, access, &after, limit)?;
         let page = Page::new(rows, limit, |row| [row.id.to_string()], OfficeStaffMember::from);
         reply::json(200, &page)
@@ -249,8 +247,7 @@ fn list_office_invitations(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = invite::office_page(ctx, access, &after, limit)?;
         let page =
             Page::new(rows, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now));

@@ -80,8 +80,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(201, "Signed in", Session)]
 async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     call.check_attempt_limit()?;
-    let SignIn { login, password, code, phone, remember } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let SignIn { login, password, code, phone, remember } = call.read_body(&body)?;
     let refuse = |refusal: Refusal| call.problem(refusal.into());
 
     if program_tokens::has_prefix(&password) {
@@ -124,8 +123,7 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
 #[responds(201, "Sent", StaffCodeSent)]
 async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let SignInCodeRequest { login, password, phone } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let SignInCodeRequest { login, password, phone } = call.read_body(&body)?;
 
     let (attempt, is_valid) = try_password(&call, login, password).await?;
     let recipient = call

@@ -50,8 +50,7 @@ fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
 #[responds(200, "A page, newest first", Page<SignInEntry>)]
 fn list_own_sign_ins(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let [before] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [before]) = query.parse()?;
         page_reply(sign_in_log::own_page(ctx, caller, &before, limit)?, limit)
     })
 }
@@ -78,9 +77,7 @@ fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
 fn list_sign_ins(call: StaffCall<Caller>, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let login = fields::query("q", query.q.as_deref())?;
-        let page = query.page();
-        let [before] = page.after_key()?;
-        let limit = page.fetch_limit()?;
+        let (limit, [before]) = query.page().parse()?;
         page_reply(sign_in_log::page(ctx, caller, login.as_deref(), &before, limit)?, limit)
     })
 }

@@ -140,8 +140,7 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 #[responds(200, "A page, ordered by account and role", Page<StaffMember>)]
 fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [account, role] = page.after_key()?;
+        let (limit, [account, role]) = page.parse()?;
         let records = staff::page(ctx, access, &account, &role, limit)?;
 
         let to_item = |row: StaffRow| StaffMember {
@@ -269,8 +268,7 @@ fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswe
 #[responds(200, "A page, oldest first", Page<Invitation>)]
 fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let records = invite::page(ctx, access, &after, limit)?;
         let page = Page::new(
             records,

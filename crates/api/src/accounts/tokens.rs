@@ -125,7 +125,7 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> Answer {
     let login = begin_reauthentication(&call).await?;
     let NewProgramToken { name, password, code, read_only, scopes, expires_at } =
-        body.read().map_err(|failure| call.problem(failure))?;
+        call.read_body(&body)?;
     let expires_at = expires_at
         .map(|time| parse_time_field("expires_at", &time))
         .transpose()
@@ -180,8 +180,7 @@ fn identify_request(input: &NewToken) -> Bytes {
 #[responds(200, "A page, oldest first", Page<ProgramToken>)]
 fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let [after] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [after]) = query.parse()?;
         page_reply(program_tokens::own_page(ctx, caller, &after, limit)?, limit)
     })
 }
@@ -192,8 +191,7 @@ fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pe
 #[responds(200, "A page, oldest first", Page<ProgramToken>)]
 fn list_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let [after] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [after]) = query.parse()?;
         page_reply(program_tokens::page(ctx, caller, &after, limit)?, limit)
     })
 }

@@ -112,8 +112,7 @@ fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
 #[responds(200, "A page, oldest first", Page<Webhook>)]
 fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let [after] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [after]) = query.parse()?;
 
         let fetched = webhooks::page(ctx, access, &after, limit)?;
         let key = |listed: &ListedWebhook| [listed.webhook.id.to_string()];

@@ -205,8 +205,7 @@ async fn read_text_to_put_back(call: StaffCall, path: PathParams<TakeDownPath>) 
 #[responds(200, "A page, newest first", Page<TakeDownItem>)]
 fn list_take_downs(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = query.fetch_limit()?;
-        let [before] = query.after_key()?;
+        let (limit, [before]) = query.parse()?;
         let rows = listing::list_page(ctx, access, &before, limit)?;
         let page = Page::new(
             rows,

@@ -167,7 +167,7 @@ async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
         return Err(call.problem(Code::BadSignature.into()));
     }
 
-    let Reports { reports } = body.read().map_err(|failure| call.problem(failure))?;
+    let Reports { reports } = call.read_body(&body)?;
     if reports.is_empty() || reports.len() > MAX_REPORTS {
         let expected =
             [format!("应有 1 到 {MAX_REPORTS} 条"), format!("Expected 1 to {MAX_REPORTS} reports")];

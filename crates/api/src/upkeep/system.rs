@@ -120,7 +120,7 @@ async fn send_test_message(call: StaffCall<Caller>, body: Body<TestMessageInput>
         return Ok(reply::send(stored_reply));
     }
 
-    let input = body.read().map_err(|failure| call.problem(failure))?;
+    let input = call.read_body(&body)?;
     let phone = Zeroizing::new(
         fields::phone(&input.phone).map_err(|refusal| call.problem(refusal.into()))?,
     );

@@ -16,7 +16,7 @@ pub(crate) struct AdvanceBody {
 }
 
 async fn advance(call: Call, body: Body<AdvanceBody>) -> Answer {
-    let advance = body.read().map_err(|failure| call.problem(failure))?;
+    let advance = call.read_body(&body)?;
     call.service().clock().advance(advance.seconds.saturating_mul(1000)).map_err(|error| {
         tracing::error!(%error, "the clock cannot be kept");
         call.problem(Code::Internal.into())

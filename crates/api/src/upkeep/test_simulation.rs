@@ -23,7 +23,7 @@ pub(crate) struct StepBody {
 }
 
 async fn step(call: Call, service: web::Data<Service>, body: Body<StepBody>) -> Answer {
-    let body = body.read().map_err(|failure| call.problem(failure))?;
+    let body = call.read_body(&body)?;
 
     let run = move || move_clock(&service, &body).map(|()| on_demand::run_due_jobs(&service));
     let failures = call.wait_for(run).await?.map_err(|error| call.problem(error.into()))?;

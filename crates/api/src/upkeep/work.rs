@@ -217,8 +217,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_work(call: StaffCall<Caller>, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
 
         let search = CommunitySearch {
             words: query.q.as_deref(),

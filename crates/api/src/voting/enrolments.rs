@@ -57,7 +57,7 @@ async fn deliver_links(
     path: PathParams<PublicPollPath>,
     body: Body<LinkRequest>,
 ) -> Answer {
-    let LinkRequest { key } = body.read().map_err(|failure| call.problem(failure))?;
+    let LinkRequest { key } = call.read_body(&body)?;
     let origin = call.service().web_origin().to_owned();
 
     let poll = path.poll.clone();

@@ -7,7 +7,6 @@ use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::convening::shares::{self, ShareTable};
 use yepiao_flows::voting::results::approved_costs;
 use yepiao_flows::write_error;
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data::render_share_sheet;
 use yepiao_server::render::print::shares::build_workbook;
@@ -89,9 +88,7 @@ fn list_public_shares(
 #[responds(200, "A page, by building, stairwell and room", Shares)]
 fn list_shares(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_with_poll(move |ctx, _, poll| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let skip: usize = parse_cursor_key(&after, 0)?;
+        let (limit, skip) = page.parse_numbered::<usize>(0)?;
 
         let table = shares::find_table(ctx, &poll)?.ok_or(Refusal::NoShares)?;
         reply::json(200, &Shares::new(&table, None, skip, limit))

@@ -6,7 +6,7 @@ pub use actix_web::web::Path as PathParams;
 pub use actix_web::web::Query as QueryParams;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use yepiao_macros::{query_params, response};
+use yepiao_macros::{paged, query_params, response};
 
 use crate::http::problem::Code;
 
@@ -28,24 +28,13 @@ pub struct PageQuery {
 }
 
 /// Pagination parameters of a list that can be searched by name.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 pub struct SearchQuery {
     /// Words to search for.
     #[param(max_length = 100)]
     pub q: Option<String>,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
-}
-
-impl SearchQuery {
-    pub fn page(&self) -> PageQuery {
-        PageQuery::new(self.cursor.clone(), self.limit.clone())
-    }
 }
 
 /// A page of a list.
@@ -61,6 +50,17 @@ impl PageQuery {
     /// Builds the pagination parameters for a route whose query also has other parameters.
     pub const fn new(cursor: Option<String>, limit: Option<String>) -> Self {
         Self { cursor, limit }
+    }
+
+    /// Returns the [limit](Self::fetch_limit) and the [key](Self::after_key).
+    pub fn parse<const N: usize>(&self) -> Result<(i64, [String; N]), Code> {
+        Ok((self.fetch_limit()?, self.after_key()?))
+    }
+
+    /// Like [`Self::parse`], for a key that is one number. The first page has the key `start`.
+    pub fn parse_numbered<K: FromStr>(&self, start: K) -> Result<(i64, K), Code> {
+        let (limit, [key]) = self.parse()?;
+        Ok((limit, parse_cursor_key(&key, start)?))
     }
 
     /// Number of rows to read: one more than are shown, to find out whether there is another page.

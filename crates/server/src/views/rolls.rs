@@ -6,10 +6,9 @@ use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAd
 use yepiao_election::weight::Weight;
 use yepiao_flows::owners::rolls::{official_totals, unknown};
 use yepiao_flows::voting::balloting::late_owners::Disclosure;
-use yepiao_macros::{convert, query_params, response};
+use yepiao_macros::{convert, paged, query_params, response};
 
 use crate::Rfc3339;
-use crate::http::page::{PageQuery, parse_cursor_key};
 use crate::http::problem::Code;
 
 /// The size of the whole community according to an official document. Parking spaces are included
@@ -188,6 +187,7 @@ struct PublicUnit {
 }
 
 /// Query parameters for filtering a list of voters.
+#[paged]
 #[query_params]
 #[serde(deny_unknown_fields)]
 pub struct VotersQuery {
@@ -200,12 +200,6 @@ pub struct VotersQuery {
     /// The unit's room number (房号), or its whole address. If omitted, all voters are listed.
     #[serde(default)]
     room: String,
-    /// The `next` value from the previous page. Omit it for the first page.
-    #[param(max_length = 4000)]
-    cursor: Option<String>,
-    /// Maximum number of items on the page: 1 to 200, by default 50.
-    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
-    limit: Option<String>,
 }
 
 /// A parsed [`VotersQuery`].
@@ -220,10 +214,7 @@ pub struct VotersFilter {
 
 impl VotersQuery {
     pub fn parse(&self) -> Result<VotersFilter, Code> {
-        let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let after_number = parse_cursor_key(&after, 0)?;
+        let (limit, after_number) = self.page().parse_numbered(0)?;
 
         let unit = (!self.room.trim().is_empty()).then(|| UnitAddress {
             building: self.building.clone(),

@@ -123,9 +123,7 @@ struct CommunityPoll {
 #[responds(200, "A page, oldest first", Page<CommunityInList>)]
 fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = query.page().parse()?;
 
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
         let page = Page::new(rows, limit, |row| [row.id.to_string()], CommunityInList::from);

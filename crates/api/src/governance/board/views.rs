@@ -40,9 +40,7 @@ impl BoardQuery {
         ctx: &mut Context<'_>,
         community: &CommunityId,
     ) -> Result<Page<BoardFeedItem>> {
-        let page = self.page();
-        let limit = page.fetch_limit()?;
-        let [at, tie_breaker] = page.after_key()?;
+        let (limit, [at, tie_breaker]) = self.page().parse()?;
         let kind = self
             .kind
             .as_deref()

@@ -36,8 +36,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "A page, ordered by account", Page<CompanyStaffMember>)]
 fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = company::list_accounts(ctx, access, &after, limit)?;
         let page = Page::new(rows, limit, |row| [row.id.to_string()], CompanyStaffMember::from);
         reply::json(200, &page)

@@ -7,7 +7,6 @@ use yepiao_flows::base::fields;
 use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use yepiao_flows::governance::issues::links::{self, Link};
 use yepiao_flows::governance::issues::{self, IssueProgress, ReporterDetail};
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::law::DueDay;
 use yepiao_server::views::own_statements::HeldReply;
@@ -161,17 +160,9 @@ fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> 
             links::check_list_exists(ctx, access.community(), list)?;
         }
 
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [before] = page.after_key()?;
-        let (rows, count) = issues::list_staff_page(
-            ctx,
-            access,
-            query.list.as_ref(),
-            query.closed,
-            parse_cursor_key(&before, i64::MAX)?,
-            limit,
-        )?;
+        let (limit, before) = query.page().parse_numbered(i64::MAX)?;
+        let (rows, count) =
+            issues::list_staff_page(ctx, access, query.list.as_ref(), query.closed, before, limit)?;
 
         let page = build_issue_page(ctx, rows, limit, |issue| to_staff_issue(access, issue))?;
         reply::json(200, &StaffIssuePage { page, count: count.into() })

@@ -7,7 +7,6 @@ use yepiao_flows::base::statement::Statement;
 use yepiao_flows::governance::issues::raise::{self, IssueInput};
 use yepiao_flows::governance::issues::{self, approval, links};
 use yepiao_flows::owners::raisers;
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::own_statements::HeldReply;
@@ -101,16 +100,8 @@ fn list_public_issues(
             links::check_list_is_public(ctx, &community, list)?;
         }
 
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [before] = page.after_key()?;
-        let rows = issues::list_public_page(
-            ctx,
-            &community,
-            list,
-            parse_cursor_key(&before, i64::MAX)?,
-            limit,
-        )?;
+        let (limit, before) = query.page().parse_numbered(i64::MAX)?;
+        let rows = issues::list_public_page(ctx, &community, list, before, limit)?;
 
         let page = build_issue_page(ctx, rows, limit, PublicIssue::from)?;
         let view =

@@ -128,8 +128,7 @@ struct MeetingCancellation {
 #[responds(200, "A page, latest date first", Page<MeetingSummary>)]
 fn list_meetings(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [day, id] = page.after_key()?;
+        let (limit, [day, id]) = page.parse()?;
         let rows = meetings::list_meetings(ctx, access, &day, &id, limit)?;
         let key = |meeting: &Meeting| [meeting.row.day.to_string(), meeting.row.id.to_string()];
         reply::json(200, &Page::new(rows, limit, key, |meeting| MeetingSummary::from(&meeting)))

@@ -229,8 +229,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(200, "A page, newest first", Page<Term>)]
 fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [before] = page.after_key()?;
+        let (limit, [before]) = page.parse()?;
 
         let current_number =
             committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);

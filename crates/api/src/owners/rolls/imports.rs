@@ -401,8 +401,7 @@ pub(super) async fn load_draft(call: &StaffCall, id: ImportId) -> Result<ImportD
 #[responds(200, "A page, oldest first", Page<ImportListItem>)]
 fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let records = import::page(ctx, access, &after, limit)?;
 
         let page = Page::new(records, limit, |row| [row.id.to_string()], ImportListItem::from);

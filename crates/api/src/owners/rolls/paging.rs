@@ -11,8 +11,7 @@ pub(super) struct PageRange {
 
 impl PageRange {
     pub(super) fn parse(query: &PageQuery) -> Result<Self> {
-        let fetch_limit = query.fetch_limit()?;
-        let [after] = query.after_key()?;
+        let (fetch_limit, [after]) = query.parse()?;
         Ok(Self { offset: parse_cursor_key(&after, 0)?, fetch_limit })
     }
 

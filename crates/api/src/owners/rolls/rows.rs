@@ -157,8 +157,7 @@ async fn list_rows(
 
 /// Returns the rows after the cursor, and the limit for their page.
 fn paginate(mut sorted_rows: Vec<Row>, query: &PageQuery) -> Result<(Vec<Row>, i64)> {
-    let page_size = query.fetch_limit()?;
-    let [table, line] = query.after_key()?;
+    let (page_size, [table, line]) = query.parse()?;
     let parse_number = |text: &str| text.parse::<u32>().map_err(|_| Code::BadCursor);
     let after = match (table.is_empty(), line.is_empty()) {
         (true, true) => None,

@@ -7,7 +7,6 @@ use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
 use yepiao_flows::owners::rolls::{overlaps, restore, voters};
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_store::owners::roll::RollOrigin;
@@ -179,9 +178,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "A page, newest first", Page<RollVersion>)]
 fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [before_number] = page.after_key()?;
-        let before_number: i64 = parse_cursor_key(&before_number, i64::MAX)?;
+        let (limit, before_number) = page.parse_numbered::<i64>(i64::MAX)?;
 
         let mut records = Vec::new();
         for row in version::page(ctx, access, before_number, limit)? {

@@ -78,7 +78,7 @@ pub(super) async fn wait_until_ready(call: &Call) -> Result<(), Problem> {
 }
 
 async fn skip(call: Call, body: Body<SkipRequest>, shortcut: Arc<dyn Shortcut>) -> Answer {
-    let request = body.read().map_err(|failure| call.problem(failure))?;
+    let request = call.read_body(&body)?;
     wait_until_ready(&call).await?;
 
     match call.wait_for(move || shortcut.skip(&request)).await? {

@@ -148,7 +148,7 @@ fn list_people(call: Call) -> PendingAnswer {
 }
 
 async fn create_session(call: Call, body: Body<DemoSignIn>) -> Answer {
-    let DemoSignIn { login } = body.read().map_err(|failure| call.problem(failure))?;
+    let DemoSignIn { login } = call.read_body(&body)?;
 
     // Sign existing accounts in without waiting for startup, because the demo uses them to create
     // the other accounts.

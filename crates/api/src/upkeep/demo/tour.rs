@@ -59,7 +59,7 @@ async fn get_roll(call: Call) -> Answer {
 }
 
 async fn create_order(call: Call, body: Body<Order>) -> Answer {
-    let order = body.read().map_err(|failure| call.problem(failure))?;
+    let order = call.read_body(&body)?;
     let lang = requested_language(call.header("accept-language"));
 
     find_guide(&call)?.order(order, lang);

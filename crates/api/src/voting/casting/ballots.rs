@@ -231,7 +231,7 @@ async fn hand_in_receipt(
     path: PathParams<PublicPollPath>,
     body: Body<NewLostReceipt>,
 ) -> Answer {
-    let NewLostReceipt { receipt } = body.read().map_err(|failure| call.problem(failure))?;
+    let NewLostReceipt { receipt } = call.read_body(&body)?;
     let job = move |ctx: &mut Context<'_>| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         Ok(lost_receipts::submit(ctx, &poll.row.id, &receipt)?)

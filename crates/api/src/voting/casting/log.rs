@@ -4,7 +4,6 @@
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::convening::log;
 use yepiao_server::background::counting::readers;
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::state::cast_token::JwkSet;
 
@@ -134,9 +133,7 @@ async fn list_entries(
     let may_see_voters = has_private_access || audience == Audience::Public;
 
     call.query_anonymous(move |ctx| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let start: u64 = parse_cursor_key(&after, 0)?;
+        let (limit, start) = page.parse_numbered::<u64>(0)?;
         let count = u64::try_from(limit).map_err(|_| Code::BadCursor)?;
 
         log::head(ctx, &path.poll)?;

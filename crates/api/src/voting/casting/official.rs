@@ -49,7 +49,7 @@ async fn refer_to_service(
     path: PathParams<PublicPollPath>,
     body: Body<SessionBody>,
 ) -> Answer {
-    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let SessionBody { session } = call.read_body(&body)?;
     // A poll that is unknown or not open is reported first.
     call.casting_poll(&path.poll).await?;
     if !call.service().identity_service().is_configured() {
@@ -90,8 +90,7 @@ async fn report_person(call: Call, body: Body<IdentityReport>) -> Answer {
         return Err(call.problem(Code::BadSignature.into()));
     }
 
-    let IdentityReport { reference, name, last_four } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let IdentityReport { reference, name, last_four } = call.read_body(&body)?;
 
     // The signature has already proved who is calling.
     let key = reference.clone();

@@ -54,8 +54,7 @@ async fn create_own_request(
     body: Body<NewOwnRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let NewOwnRequest { unit, session, way, phone, address } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewOwnRequest { unit, session, way, phone, address } = call.read_body(&body)?;
     let unit = unit.map(UnitAddress::from);
     let slip = match session {
         Some(session) => Some((call.casting_poll(&path.poll).await?, session)),

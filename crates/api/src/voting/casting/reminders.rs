@@ -59,7 +59,7 @@ async fn request_reminder(
     path: PathParams<PublicPollPath>,
     body: Body<SessionBody>,
 ) -> Answer {
-    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let SessionBody { session } = call.read_body(&body)?;
     let poll = call.casting_poll(&path.poll).await?;
     let send_at = call
         .write_anonymous_value(move |ctx| Ok(reminders::request_reminder(ctx, &poll, &session)?))

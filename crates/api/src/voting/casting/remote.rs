@@ -71,7 +71,7 @@ struct CredentialResponse {
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
-    let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
+    let SentSlip { serial } = call.read_body(&body)?;
     let sent = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
         Ok(remote::send_code(ctx, &serial)?)
     });
@@ -88,8 +88,7 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
 #[responds(200, "Released", CredentialResponse)]
 async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let CredentialRequest { serial, challenge, code, last_four } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let CredentialRequest { serial, challenge, code, last_four } = call.read_body(&body)?;
 
     let result = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
         let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };

@@ -82,8 +82,7 @@ async fn request_by_address(
     body: Body<NewVoterRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let NewVoterRequest { building, stair, room, wants: kind } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewVoterRequest { building, stair, room, wants: kind } = call.read_body(&body)?;
     let unit = UnitAddress { building, stair, room };
     call.write_anonymous_value(move |ctx| {
         Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)

@@ -349,8 +349,7 @@ async fn begin_session(
     path: PathParams<PublicPollPath>,
     body: Body<NewSession>,
 ) -> Answer {
-    let NewSession { credential, serial, nonce, proof, release } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewSession { credential, serial, nonce, proof, release } = call.read_body(&body)?;
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
 
@@ -402,7 +401,7 @@ async fn send_code(
     path: PathParams<PublicPollPath>,
     body: Body<SessionBody>,
 ) -> Answer {
-    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let SessionBody { session } = call.read_body(&body)?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
     let sent = write_in_session(&call, &path.poll, session, |ctx, poll, session| {
         Ok(factor::send_code(ctx, poll, session)?)
@@ -423,8 +422,7 @@ async fn confirm_code(
     path: PathParams<PublicPollPath>,
     body: Body<SecondFactor>,
 ) -> Answer {
-    let SecondFactor { session, level, challenge, typed: input } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let SecondFactor { session, level, challenge, typed: input } = call.read_body(&body)?;
 
     let voter = write_in_session(&call, &path.poll, session, move |ctx, poll, session| {
         Ok(match level {
@@ -447,7 +445,7 @@ async fn use_check(
     path: PathParams<PublicPollPath>,
     body: Body<CheckedPasses>,
 ) -> Answer {
-    let CheckedPasses { session, passes } = body.read().map_err(|failure| call.problem(failure))?;
+    let CheckedPasses { session, passes } = call.read_body(&body)?;
     let voter = write_in_session(&call, &path.poll, session, move |ctx, poll, session| {
         Ok(advance_check::identify_voter(ctx, poll, session, &passes)?)
     });
@@ -462,8 +460,7 @@ async fn use_check(
 #[operation_id = "renew"]
 #[responds(200, "Renewed", CastToken)]
 async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Renewal>) -> Answer {
-    let Renewal { session, credential, nonce, proof } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let Renewal { session, credential, nonce, proof } = call.read_body(&body)?;
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
 

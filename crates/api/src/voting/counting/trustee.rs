@@ -67,8 +67,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "The updated progress", TrusteeCount)]
 async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
     call.check_attempt_limit()?;
-    let SignatureBody { secret, signature } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let SignatureBody { secret, signature } = call.read_body(&body)?;
     let progress = call
         .write_anonymous_value(move |ctx| Ok(counting::submit_signature(ctx, &secret, &signature)?))
         .await?;
@@ -84,7 +83,7 @@ async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
 #[responds(200, "The updated progress", TrusteeCount)]
 async fn submit_share(call: Call, body: Body<ShareBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
-    let ShareBody { secret, share } = body.read().map_err(|failure| call.problem(failure))?;
+    let ShareBody { secret, share } = call.read_body(&body)?;
     let progress = call
         .write_anonymous_value(move |ctx| Ok(counting::submit_shares(ctx, &secret, &share)?))
         .await?;

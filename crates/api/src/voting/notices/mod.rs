@@ -119,8 +119,7 @@ fn list_notices(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
 
         let poll = polls::load(ctx, access, &path.poll)?;
         let items = notice_records::page(ctx, &poll, &after, limit)?;

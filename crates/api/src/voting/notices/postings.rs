@@ -75,8 +75,7 @@ fn list_postings(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
 
         let poll = polls::load(ctx, access, &path.poll)?;
         let notice = notice_records::load(ctx, &poll, &path.notice)?;

@@ -40,8 +40,7 @@ fn list_notices(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let items = notices::public_page(ctx, &path.poll, &after, limit)?;
         let view =
             Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from);

@@ -58,7 +58,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "The state of the ceremony", TrusteeView)]
 async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
     call.check_attempt_limit()?;
-    let CeremonyLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
+    let CeremonyLinkBody { secret } = call.read_body(&body)?;
     let ceremony =
         call.query_anonymous_value(move |ctx| Ok(trustees::find_by_link(ctx, &secret)?)).await?;
     call.to_response(reply::json(200, &TrusteeView::from(ceremony)))
@@ -72,8 +72,7 @@ async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
 #[responds(200, "The state of the ceremony after the message", TrusteeView)]
 async fn submit_message(call: Call, body: Body<CeremonyMessageBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
-    let CeremonyMessageBody { secret, step, message } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let CeremonyMessageBody { secret, step, message } = call.read_body(&body)?;
     let ceremony = call
         .write_anonymous_value(move |ctx| {
             Ok(trustees::submit_message(ctx, &secret, step, &message)?)

@@ -499,10 +499,9 @@ fn list_public_objections(
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let rows = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (rows, after) = page.parse_numbered(0)?;
 
-        let items = objections::page(ctx, &poll, None, parse_cursor_key(&after, 0)?, rows)?;
+        let items = objections::page(ctx, &poll, None, after, rows)?;
         let page = Page::new(
             items,
             rows,

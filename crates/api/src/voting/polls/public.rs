@@ -48,9 +48,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "A page, newest first", Page<PublicPollListItem>)]
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [at, id] = page.after_key()?;
+        let (limit, [at, id]) = query.page().parse()?;
         let at = Timestamp::from_millis(parse_cursor_key(&at, i64::MAX)?);
 
         let cursor = TimeCursor { at, id: &id };
@@ -110,9 +108,7 @@ fn list_steps(
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let after = parse_cursor_key(&after, -1)?;
+        let (limit, after) = page.parse_numbered(-1)?;
         let step_rows = polls::list_steps(ctx, &poll, after, limit)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &steps::to_step_page(step_rows, limit))?))
     })
@@ -222,9 +218,7 @@ fn list_corrections(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
+        let (limit, offset) = page.parse_numbered::<usize>(0)?;
 
         let list = polls::load_public_corrections(ctx, &path.poll)?;
         let total = list.as_ref().map(|list| Weights::from(list.entitled()));

@@ -43,8 +43,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "A page, ordered by account and role", Page<PollStaffMember>)]
 fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_with_poll(move |ctx, _, poll| {
-        let limit = page.fetch_limit()?;
-        let [account, role] = page.after_key()?;
+        let (limit, [account, role]) = page.parse()?;
         let records =
             polls::list_staff(ctx, &poll, StaffCursor { account: &account, role: &role }, limit)?;
 

@@ -27,6 +27,8 @@ use actix_web::http::Method;
 use actix_web::http::header::{self, HeaderMap};
 use actix_web::web::{self, Bytes};
 use actix_web::{FromRequest, HttpRequest, HttpResponse};
+use serde::de::DeserializeOwned;
+use utoipa::ToSchema;
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::submission_limits::Submitter;
@@ -36,7 +38,6 @@ use zeroize::Zeroizing;
 
 pub(crate) use self::memory::ReservationQueue;
 pub use self::staff::StaffCall;
-use crate::Result;
 use crate::background::ballot_queue::BallotQueue;
 pub use crate::http::headers::Conditions;
 use crate::http::headers::{cookies, is_cached, original_etag};
@@ -47,6 +48,7 @@ use crate::state::guide::Source;
 use crate::state::limits::{Submission, client_network};
 use crate::state::service::Service;
 use crate::state::workers::{AnyJob, AnyValue, box_job, run_blocking};
+use crate::{Body, Result};
 
 pub(super) const MAX_IDEMPOTENCY_KEY_LEN: usize = 100;
 
@@ -159,6 +161,14 @@ impl Call {
 
         let value = single_header(headers, header::IF_MATCH.as_str()).unwrap_or("");
         original_etag(value).and_then(|number| number.parse().ok()).ok_or(Code::BadVersion)
+    }
+
+    /// Parses a body, for a handler that needs it outside a transaction.
+    pub fn read_body<T: DeserializeOwned + ToSchema, const MAX: usize>(
+        &self,
+        body: &Body<T, MAX>,
+    ) -> Result<T, Problem> {
+        body.read().map_err(|failure| self.problem(failure))
     }
 
     /// The request's conditions, for a route on which they are optional.
