@@ -73,10 +73,9 @@ async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>
         let code = code.as_deref().map(String::as_str);
         let credentials = Credentials { attempt: &attempt, password_ok, code };
 
-        match authenticator::add(ctx, caller, &credentials, &key, &app_code)? {
-            Ok(recovery_codes) => reply::json(201, &AddedAuthenticator { recovery_codes }).map(Ok),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let added = authenticator::add(ctx, caller, &credentials, &key, &app_code)?;
+        let view = added.map(|recovery_codes| AddedAuthenticator { recovery_codes });
+        reply::json_or_refusal(201, view)
     })
     .await
 }

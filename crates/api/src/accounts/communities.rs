@@ -100,17 +100,12 @@ impl From<community::Community> for Community {
     }
 }
 
-fn community_reply(
-    status: u16,
-    row: community::Community,
-) -> Result<Reply, yepiao_server::http::handler_error::HandlerError> {
+fn community_reply(status: u16, row: community::Community) -> Result<Reply> {
     let version = row.version;
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
 
-fn created_reply(
-    row: community::Community,
-) -> Result<Reply, yepiao_server::http::handler_error::HandlerError> {
+fn created_reply(row: community::Community) -> Result<Reply> {
     let location = format!("/api/v1/communities/{}", row.id);
     Ok(reply::with_header(community_reply(201, row)?, "Location", location))
 }

@@ -120,9 +120,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
         })
         .await?;
 
-    let response = reply::json(201, &CreatedAccount { account: account.into() })
-        .map_err(|failure| call.problem(failure))?;
-    Ok(reply::send(response))
+    call.to_response(reply::json(201, &CreatedAccount { account: account.into() }))
 }
 
 /// Set a new password through a link.

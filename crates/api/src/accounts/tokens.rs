@@ -150,13 +150,9 @@ async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> A
         let code = code.as_deref().map(String::as_str);
         let credentials = Credentials { attempt: &attempt, password_ok, code };
 
-        match program_tokens::create(ctx, caller, &credentials, &input)? {
-            Ok((id, token)) => {
-                reply::json(201, &CreatedProgramToken { id: id.into(), token: token.to_string() })
-                    .map(Ok)
-            }
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let created = program_tokens::create(ctx, caller, &credentials, &input)?
+            .map(|(id, token)| CreatedProgramToken { id: id.into(), token: token.to_string() });
+        reply::json_or_refusal(201, created)
     })
     .await
 }

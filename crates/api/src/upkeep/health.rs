@@ -70,9 +70,7 @@ async fn check_ready(call: Call) -> Answer {
         return Err(call.problem(Code::DiskFull.into()));
     }
 
-    Ok(reply::send(
-        reply::json(200, &Health { status: "up" }).map_err(|failure| call.problem(failure))?,
-    ))
+    call.to_response(reply::json(200, &Health { status: "up" }))
 }
 
 /// Get Prometheus metrics.

@@ -73,11 +73,7 @@ fn list_public_shares(
         let after = usize::try_from(after_number).unwrap_or(usize::MAX);
         let view = Shares::new(&table, unit.as_ref(), after, limit);
 
-        // Forbid indexing. The list is public for only a few weeks, and a search engine would keep
-        // it for longer.
-        let robots = "noindex, nofollow, noarchive".into();
-        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", robots);
-        Ok(reply::with_one_minute_cache(response))
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
 }
 

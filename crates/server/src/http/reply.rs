@@ -3,11 +3,14 @@
 use std::fmt::Display;
 use std::io;
 
+use crate::http::call::ReplyOrRefusal;
+use crate::render::print::Document;
 use actix_web::body::BoxBody;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, HttpResponseBuilder};
 use serde::Serialize;
 use yepiao_crypto::hash::Digest;
+use yepiao_flows::Refusal;
 use yepiao_flows::ResultExt as _;
 use yepiao_flows::accounts::idempotency::Reply;
 
@@ -25,6 +28,17 @@ pub fn json(status: u16, body: &impl Serialize) -> Result<Reply> {
     Ok(new(status, serde_json::to_string(body).or_corrupt("a reply")?))
 }
 
+/// Like [`json`], for a flow whose refusal is committed.
+pub fn json_or_refusal(
+    status: u16,
+    outcome: Result<impl Serialize, Refusal>,
+) -> Result<ReplyOrRefusal> {
+    match outcome {
+        Ok(body) => json(status, &body).map(Ok),
+        Err(refusal) => Ok(Err(refusal)),
+    }
+}
+
 /// A reply with a text as its body.
 pub fn raw(body: String) -> Reply {
     new(200, body)
@@ -38,6 +52,12 @@ pub fn page(html: &str) -> Reply {
 /// Like [`page`], but the page may load the candidates' photos from the service.
 pub fn page_with_photos(html: String) -> Reply {
     with_html_headers(new(200, html), format!("{PAGE_POLICY}; img-src 'self'"))
+}
+
+/// A public printout with its own policy. It is for the residents, not for search engines.
+pub fn public_page(document: &Document) -> Reply {
+    let (html, policy) = document.to_html_with_policy();
+    with_header(with_html_headers(raw(html), policy), "X-Robots-Tag", "noindex".into())
 }
 
 /// Adds the headers for an HTML page that may not load any other resources.
@@ -59,6 +79,12 @@ pub fn no_content() -> Reply {
 pub fn with_header(mut reply: Reply, name: &str, value: String) -> Reply {
     reply.headers.push((name.to_owned(), value));
     reply
+}
+
+/// Forbids indexing. Lists of owners are public for a limited time, and a search engine would keep
+/// them for longer.
+pub fn without_indexing(reply: Reply) -> Reply {
+    with_header(reply, "X-Robots-Tag", "noindex, nofollow, noarchive".into())
 }
 
 /// Adds the object's version as ETag.

@@ -225,12 +225,7 @@ fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer 
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
         let entry = board::load_entry(ctx, &community.id, &path.entry)?;
-        let (html, policy) = render_entry(ctx, &service, &community, &entry)?.to_html_with_policy();
-        Ok(reply::with_header(
-            reply::with_html_headers(reply::raw(html), policy),
-            "X-Robots-Tag",
-            "noindex".into(),
-        ))
+        Ok(reply::public_page(&render_entry(ctx, &service, &community, &entry)?))
     })
 }
 
@@ -261,11 +256,7 @@ fn list_final_shares(
             usize::try_from(after_number).unwrap_or(usize::MAX),
             limit,
         );
-        Ok(reply::with_header(
-            reply::json(200, &view)?,
-            "X-Robots-Tag",
-            "noindex, nofollow, noarchive".into(),
-        ))
+        Ok(reply::without_indexing(reply::json(200, &view)?))
     })
 }
 

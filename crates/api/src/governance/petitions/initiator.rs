@@ -273,10 +273,8 @@ async fn enter_signature(
 
         let claimant =
             Claimant { identity: ClaimedIdentity { unit: unit.into(), name }, phone: None, area };
-        match initiator::enter_signature(ctx, &mut petition, &claimant, signature)? {
-            Ok(is_new) => Ok(Ok(reply::json(200, &SignatureEntryResult { is_new })?)),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let entered = initiator::enter_signature(ctx, &mut petition, &claimant, signature)?;
+        reply::json_or_refusal(200, entered.map(|is_new| SignatureEntryResult { is_new }))
     })
     .await
 }

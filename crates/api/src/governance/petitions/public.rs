@@ -316,12 +316,7 @@ fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAns
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
-        let (html, policy) = render_form(ctx, &service, &petition)?.to_html_with_policy();
-        Ok(reply::with_header(
-            reply::with_html_headers(reply::raw(html), policy),
-            "X-Robots-Tag",
-            "noindex".into(),
-        ))
+        Ok(reply::public_page(&render_form(ctx, &service, &petition)?))
     })
 }
 
@@ -362,10 +357,8 @@ async fn create_signer_pass(
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionerProof { owner, challenge, code } = body.read()?;
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
-        match signing::issue_pass(ctx, &petition, &owner.into(), &challenge, &code)? {
-            Ok((secret, until)) => Ok(Ok(reply::json(201, &PetitionPass::new(secret, until))?)),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let issued = signing::issue_pass(ctx, &petition, &owner.into(), &challenge, &code)?;
+        reply::json_or_refusal(201, issued.map(|(secret, until)| PetitionPass::new(secret, until)))
     })
     .await
 }

@@ -59,11 +59,7 @@ fn list_participants(
             voters: Page::new(voters, limit, |voter| [voter.number.to_string()], RollVoter::from),
         };
 
-        // Forbid indexing. Like the roll, the list is public for a limited time, and a search
-        // engine would keep it for longer.
-        let robots = "noindex, nofollow, noarchive".into();
-        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", robots);
-        Ok(reply::with_one_minute_cache(response))
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
 }
 
@@ -79,6 +75,6 @@ fn download_extract(call: Call, path: PathParams<PublicVoterPath>) -> PendingAns
         let number = path.number.parse().ok().ok_or(Error::NotFound)?;
         let note = reply::raw(participants::load_public_extract(ctx, &path.poll, number)?);
         let note = reply::with_header(note, "Content-Type", "text/plain; charset=utf-8".into());
-        Ok(reply::with_header(note, "X-Robots-Tag", "noindex, nofollow, noarchive".into()))
+        Ok(reply::without_indexing(note))
     })
 }

@@ -201,10 +201,7 @@ async fn nominate_oneself(
 
         let result =
             nominations::self_nominate(ctx, &path.poll, &identity, &challenge, &code, &form)?;
-        result.map_or_else(
-            |refusal| Ok(Err(refusal)),
-            |created| Ok(Ok(reply::json(201, &CreatedNomination::from(created))?)),
-        )
+        reply::json_or_refusal(201, result.map(CreatedNomination::from))
     })
     .await
 }
@@ -398,10 +395,7 @@ async fn give_consent(call: Call, path: PathParams<NumberPath>, body: Body<Conse
             &code,
             &form.into(),
         )?;
-        result.map_or_else(
-            |refusal| Ok(Err(refusal)),
-            |created| Ok(Ok(reply::json(200, &CreatedNomination::from(created))?)),
-        )
+        reply::json_or_refusal(200, result.map(CreatedNomination::from))
     })
     .await
 }

@@ -3,7 +3,6 @@
 //! printed copy with the original.
 
 use actix_web::HttpResponse;
-use actix_web::http::header;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_server::prelude::*;
@@ -91,11 +90,5 @@ async fn print_notice(
         Ok(notice_data::render_notice(ctx, &service, &poll, &notice, audience)?)
     });
 
-    let (html, policy) = document.await?.to_html_with_policy();
-    Ok(HttpResponse::Ok()
-        .content_type("text/html; charset=utf-8")
-        .insert_header((header::CONTENT_SECURITY_POLICY, policy))
-        // The notice is for the residents, not for search engines.
-        .insert_header(("X-Robots-Tag", "noindex"))
-        .body(html))
+    Ok(reply::send(reply::public_page(&document.await?)))
 }

@@ -336,10 +336,7 @@ fn receive_paper(
             None => Ok(paper::receive(ctx, access, &poll, &serial, envelope)?),
             Some(name) => paper::seals::receive(ctx, access, &poll, &name, &serial, envelope)?,
         };
-        match received_paper {
-            Ok(received) => reply::json(200, &ReceivedPaperView::from(received)).map(Ok),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        reply::json_or_refusal(200, received_paper.map(ReceivedPaperView::from))
     })
 }
 

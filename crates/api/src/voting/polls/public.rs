@@ -2,7 +2,6 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::polls::PublicPoll;
@@ -191,9 +190,7 @@ fn list_voters(
             ),
         };
 
-        // Forbid indexing. The roll is public for a limited time, and a search engine would keep it
-        // for longer.
-        roll_reply(&view)
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
 }
 
@@ -227,13 +224,7 @@ fn list_corrections(
         let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(rows, limit, key, |(_, change)| RollChange::from(change.clone()));
 
-        roll_reply(&RollCorrections { total, page })
+        let view = RollCorrections { total, page };
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
-}
-
-/// Builds a cacheable response that search engines must not index.
-fn roll_reply(view: &impl Serialize) -> Result<Reply> {
-    let robots = "noindex, nofollow, noarchive".into();
-    let response = reply::with_header(reply::json(200, view)?, "X-Robots-Tag", robots);
-    Ok(reply::with_one_minute_cache(response))
 }
