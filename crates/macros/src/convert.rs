@@ -99,7 +99,7 @@ fn convert_value(value: &TokenStream, field_type: &Type) -> TokenStream {
 }
 
 /// Returns `T` if the type is `container<T>`.
-fn find_item_type<'t>(field_type: &'t Type, container: &str) -> Option<&'t Type> {
+pub(crate) fn find_item_type<'t>(field_type: &'t Type, container: &str) -> Option<&'t Type> {
     let Type::Path(path) = field_type else { return None };
     let segment = path.path.segments.last().filter(|segment| segment.ident == container)?;
     let PathArguments::AngleBracketed(arguments) = &segment.arguments else { return None };

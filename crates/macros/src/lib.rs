@@ -1,9 +1,8 @@
 //! The attributes that declare a route and its types. They apply the API's conventions, so that no
 //! handler has to repeat them.
 //!
-//! Except for `#[convert]`, the attributes for types take only structs. In requests and parameters,
-//! they describe a typed ID such as `PollId` as a string. Inside an `Option` or a `Vec`, it still
-//! needs `value_type`.
+//! Except for `#[convert]`, the attributes for types take only structs. They describe a typed ID
+//! such as `PollId`, or a `Zeroizing<String>`, as a string. A `Vec` of them needs `value_type`.
 
 mod convert;
 mod route;

@@ -2,10 +2,12 @@
 
 use proc_macro2::TokenStream;
 use quote::quote;
-use syn::{Attribute, Field, Fields, FieldsNamed, ItemStruct, Type, parse_quote};
+use syn::{Fields, FieldsNamed, ItemStruct, Type, parse_quote};
+
+use crate::convert::find_item_type;
 
 pub(crate) fn expand_request(schema: &TokenStream, mut item: ItemStruct) -> TokenStream {
-    describe_ids(&mut item, &parse_quote!(#[schema(value_type = String)]));
+    describe_strings(&mut item, &quote!(schema));
 
     quote! {
         #[derive(::serde::Deserialize, ::utoipa::ToSchema)]
@@ -16,8 +18,9 @@ pub(crate) fn expand_request(schema: &TokenStream, mut item: ItemStruct) -> Toke
 }
 
 pub(crate) fn expand_response(schema: &TokenStream, mut item: ItemStruct) -> TokenStream {
+    describe_strings(&mut item, &quote!(schema));
     for field in &mut item.fields {
-        if find_type_name(field).is_some_and(|name| name == "Option") {
+        if find_item_type(&field.ty, "Option").is_some() {
             field.attrs.push(parse_quote!(#[serde(skip_serializing_if = "Option::is_none")]));
             field.attrs.push(parse_quote!(#[schema(nullable = false)]));
         }
@@ -31,7 +34,7 @@ pub(crate) fn expand_response(schema: &TokenStream, mut item: ItemStruct) -> Tok
 }
 
 pub(crate) fn expand_path_params(mut item: ItemStruct) -> TokenStream {
-    describe_ids(&mut item, &parse_quote!(#[param(value_type = String)]));
+    describe_strings(&mut item, &quote!(param));
 
     quote! {
         #[derive(Clone, ::serde::Deserialize, ::utoipa::IntoParams)]
@@ -40,7 +43,7 @@ pub(crate) fn expand_path_params(mut item: ItemStruct) -> TokenStream {
 }
 
 pub(crate) fn expand_query_params(mut item: ItemStruct) -> TokenStream {
-    describe_ids(&mut item, &parse_quote!(#[param(value_type = String)]));
+    describe_strings(&mut item, &quote!(param));
 
     quote! {
         #[derive(::serde::Deserialize, ::utoipa::IntoParams)]
@@ -74,16 +77,20 @@ pub(crate) fn expand_paged(mut item: ItemStruct) -> TokenStream {
     }
 }
 
-/// A typed ID, such as `PollId`, is a plain string to clients.
-fn describe_ids(item: &mut ItemStruct, as_string: &Attribute) {
+/// A typed ID, such as `PollId`, or a `Zeroizing` secret is a plain string to clients.
+fn describe_strings(item: &mut ItemStruct, attribute: &TokenStream) {
     for field in &mut item.fields {
-        if find_type_name(field).is_some_and(|name| name.ends_with("Id")) {
-            field.attrs.push(as_string.clone());
+        let (value_type, described) = match find_item_type(&field.ty, "Option") {
+            Some(item_type) => (item_type, quote!(Option<String>)),
+            None => (&field.ty, quote!(String)),
+        };
+        if find_name(value_type).is_some_and(|name| name.ends_with("Id") || name == "Zeroizing") {
+            field.attrs.push(parse_quote!(#[#attribute(value_type = #described)]));
         }
     }
 }
 
-fn find_type_name(field: &Field) -> Option<String> {
-    let Type::Path(path) = &field.ty else { return None };
+fn find_name(value_type: &Type) -> Option<String> {
+    let Type::Path(path) = value_type else { return None };
     Some(path.path.segments.last()?.ident.to_string())
 }

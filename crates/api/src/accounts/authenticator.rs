@@ -11,17 +11,17 @@ use yepiao_server::prelude::*;
 #[request]
 struct NewAuthenticator {
     /// The key that you gave the app: 160 random bits in upper-case Base32.
-    #[schema(value_type = String, min_length = 32, max_length = 32)]
+    #[schema(min_length = 32, max_length = 32)]
     key: Zeroizing<String>,
     /// The code that the app shows now.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     app_code: Zeroizing<String>,
     /// The account's password.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// The code from `POST /api/v1/me/codes`. Required if SMS codes are enabled.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
 }
 
@@ -37,10 +37,10 @@ struct AddedAuthenticator {
 #[request]
 struct AuthenticatorRemoval {
     /// The account's password.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// A code from the app, or a recovery code.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Zeroizing<String>,
 }
 

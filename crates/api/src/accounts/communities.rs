@@ -19,7 +19,7 @@ struct CommunitiesQuery {
     #[param(max_length = 100)]
     q: Option<String>,
     /// Returns only the communities of the subdistrict office with this id.
-    #[param(value_type = Option<String>, max_length = 100)]
+    #[param(max_length = 100)]
     office: Option<OfficeId>,
 }
 

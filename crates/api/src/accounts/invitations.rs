@@ -11,7 +11,7 @@ use yepiao_store::accounts::invitation::Grant;
 #[request(as = NewAccount)]
 pub(crate) struct AcceptBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
     /// The login name: 3 to 40 letters, digits or the characters `. _ -`. It is case-insensitive.
     #[schema(min_length = 3, max_length = 40)]
@@ -20,9 +20,9 @@ pub(crate) struct AcceptBody {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// A mainland China mobile number. It is stored encrypted, and each access to it is logged.
-    #[schema(value_type = Option<String>, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Option<Zeroizing<String>>,
-    #[schema(value_type = String, format = Password, min_length = 10, max_length = 128)]
+    #[schema(format = Password, min_length = 10, max_length = 128)]
     password: Zeroizing<String>,
 }
 
@@ -37,9 +37,9 @@ pub(crate) struct CreatedAccount {
 #[request(as = Reset)]
 pub(crate) struct ResetBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
-    #[schema(value_type = String, format = Password, min_length = 10, max_length = 128)]
+    #[schema(format = Password, min_length = 10, max_length = 128)]
     password: Zeroizing<String>,
 }
 
@@ -47,7 +47,7 @@ pub(crate) struct ResetBody {
 #[request(as = InvitationSecret)]
 pub(crate) struct LinkBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
 }
 

@@ -58,25 +58,25 @@ pub(crate) struct Profile {
     name: String,
     /// A mobile number. Omit it to remove the stored number, which is not allowed while two-factor
     /// authentication is enabled.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     phone: Option<Zeroizing<String>>,
     /// The code that `POST /api/v1/me/codes` sent to the old number. It is required to replace an
     /// existing `phone` while two-factor authentication is enabled, and is never returned.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
     /// Like `code`, but sent to the new number.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     new_phone_code: Option<Zeroizing<String>>,
 }
 
 /// The old and the new password.
 #[request]
 pub(crate) struct NewPassword {
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     old: Zeroizing<String>,
-    #[schema(value_type = String, format = Password, min_length = 10, max_length = 128)]
+    #[schema(format = Password, min_length = 10, max_length = 128)]
     password: Zeroizing<String>,
 }
 

@@ -34,7 +34,6 @@ struct NewOffice {
     #[schema(min_length = 1, max_length = 60, example = "湖滨街道")]
     name: String,
     /// The id of a subdistrict office's district.
-    #[schema(value_type = Option<String>)]
     district: Option<OfficeId>,
     /// The address where owners can visit the office, up to 200 characters. It is shown to petition
     /// initiators.
@@ -48,7 +47,6 @@ struct OfficeUpdate {
     name: String,
     /// The id of the district that a subdistrict office belongs to. If omitted, the office has no
     /// district.
-    #[schema(value_type = Option<String>)]
     district: Option<OfficeId>,
     /// The address, up to 200 characters. Omit it to keep the current address, or send an empty
     /// string to remove it.

@@ -33,7 +33,7 @@ struct AccountSecurity {
 struct OwnCodeRequest {
     /// The new phone number to verify. Omit it to send the code to the account's current number.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     phone: Option<Zeroizing<String>>,
 }
 
@@ -59,7 +59,7 @@ struct SecondFactorSwitch {
     is_on: bool,
     /// The code from `POST /api/v1/me/codes`. It is not needed if nothing changes.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
 }
 

@@ -23,20 +23,20 @@ use yepiao_store::Timestamp;
 #[request]
 pub(crate) struct SignIn {
     /// The login name. It is case-insensitive.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     login: Zeroizing<String>,
     /// The password, or an API token from `POST /api/v1/me/tokens` that is not read-only.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// The code from `POST /api/v1/sessions/codes`, or one issued by the operator. An account with
     /// an authenticator app needs a code from the app or a recovery code instead.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
     /// The number that received the code, if the account has no phone number yet. It is saved to
     /// the account.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     phone: Option<Zeroizing<String>>,
     /// Whether to set a second cookie that lets this browser skip the code for 30 days. The default
     /// is true.
@@ -47,13 +47,13 @@ pub(crate) struct SignIn {
 /// A request for a sign-in code.
 #[request]
 struct SignInCodeRequest {
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     login: Zeroizing<String>,
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// The number to send the code to. It is ignored if the account already has a phone number.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     phone: Option<Zeroizing<String>>,
 }
 

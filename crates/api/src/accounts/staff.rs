@@ -88,7 +88,6 @@ struct NewInvitation {
     name: Option<String>,
     /// A poll that is not counted yet, if the role is `canvasser`. Accepting the link then also
     /// appoints the canvasser for it, so only the chair may set this.
-    #[schema(value_type = Option<String>)]
     poll: Option<PollId>,
 }
 

@@ -27,12 +27,12 @@ struct NewProgramToken {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// The account's password.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// A code from the account's authenticator app, if it has one. Otherwise, if SMS codes are
     /// enabled, the code from `POST /api/v1/me/codes`.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
     /// Whether to limit the token to the operations that accept read-only tokens. The default is
     /// false.

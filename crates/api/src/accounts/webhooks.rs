@@ -23,7 +23,7 @@ struct WebhookPath {
 struct NewWebhook {
     /// Where to post events. It must use HTTPS, unless its host is `localhost`, `127.0.0.1` or a
     /// container's name.
-    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    #[schema(min_length = 1, max_length = 2000)]
     url: Zeroizing<String>,
 }
 

@@ -18,7 +18,7 @@ use yepiao_server::views::sms::SmsUnavailable;
 struct OwnerCodeRequest {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
 }
 
@@ -27,10 +27,10 @@ struct OwnerCodeRequest {
 struct OwnerResendRequest {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// The `challenge` returned with the first code.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
 }
 
@@ -39,7 +39,6 @@ struct OwnerResendRequest {
 #[response]
 struct OwnerCodeSent {
     /// Identifies this request. Send it back together with the code.
-    #[schema(value_type = String)]
     challenge: Zeroizing<String>,
     expires_at: Rfc3339,
     /// The earliest time at which the code can be resent. It can be resent only once.
@@ -68,13 +67,13 @@ impl OwnerCodeSent {
 struct OwnerProof {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// The `challenge` returned when the code was requested.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
     /// Whether to set a cookie that keeps the owner signed in for 180 days. It is ignored for
     /// former owners.
@@ -85,7 +84,6 @@ struct OwnerProof {
 #[response]
 struct OwnerPass {
     /// Send this value in the header `Yepiao-Secret`.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
     expires_at: Rfc3339,
     /// An id that distinguishes owners who share a browser.

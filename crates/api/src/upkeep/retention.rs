@@ -71,7 +71,6 @@ impl From<ScheduledErasure> for UpcomingErasure {
 #[convert(from = Hold)]
 #[response]
 struct ErasureHold {
-    #[schema(value_type = String)]
     reason: Zeroizing<String>,
     #[maps_to(placed_at)]
     since: Rfc3339,
@@ -84,7 +83,7 @@ struct ErasureHold {
 #[request]
 struct NewErasureHold {
     /// A description of the lawsuit or complaint. Only staff can see it.
-    #[schema(value_type = String, min_length = 1, max_length = 500)]
+    #[schema(min_length = 1, max_length = 500)]
     reason: Zeroizing<String>,
 }
 

@@ -66,7 +66,7 @@ struct ChecksQuery {
 #[request]
 struct TestMessageInput {
     /// A mobile number. It is not stored.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     phone: Zeroizing<String>,
 }
 

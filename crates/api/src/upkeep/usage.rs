@@ -91,7 +91,7 @@ struct LimitInput {
     #[schema(value_type = LimitName)]
     limit: String,
     /// The community's id, if the limit applies to only one community.
-    #[schema(value_type = Option<String>, max_length = 100)]
+    #[schema(max_length = 100)]
     community: Option<CommunityId>,
     /// The limit, in messages per day or MiB. Omit it to revert to the service-wide limit or the
     /// configured default.

@@ -25,7 +25,7 @@ struct WorkQuery {
     #[param(max_length = 100)]
     q: Option<String>,
     /// Only the community with this id, and its rehearsal.
-    #[param(value_type = Option<String>, max_length = 100)]
+    #[param(max_length = 100)]
     community: Option<CommunityId>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]

@@ -16,7 +16,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[request]
 struct LinkRequest {
     /// The registration's key.
-    #[schema(value_type = String, max_length = 300)]
+    #[schema(max_length = 300)]
     key: Zeroizing<String>,
 }
 
@@ -24,7 +24,6 @@ struct LinkRequest {
 #[response]
 struct DeliveredLink {
     unit: Address,
-    #[schema(value_type = String)]
     link: Zeroizing<String>,
 }
 

@@ -66,7 +66,7 @@ pub fn with_page_headers(reply: Reply) -> Reply {
 }
 
 /// Adds the headers for an HTML page that has a policy of its own.
-pub fn with_html_headers(reply: Reply, policy: String) -> Reply {
+fn with_html_headers(reply: Reply, policy: String) -> Reply {
     let reply = with_header(reply, "Content-Type", "text/html; charset=utf-8".into());
     with_header(reply, "Content-Security-Policy", policy)
 }

@@ -27,7 +27,6 @@ pub struct OwnClaim {
     #[schema(format = Date)]
     due_on: Option<String>,
     /// The staff's answer.
-    #[schema(value_type = String)]
     answer: Option<Zeroizing<String>>,
     /// True if it was submitted by a signed-in owner, and missing otherwise.
     signed_in: Option<bool>,

@@ -24,7 +24,6 @@ pub struct OwnIssueView {
     /// The staff's summary. Missing until they accept the issue.
     summary: Option<String>,
     /// The owner's original text, including any follow-up comments.
-    #[schema(value_type = String)]
     text: Zeroizing<String>,
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
@@ -101,7 +100,6 @@ pub struct OwnObjectionView {
     at: Rfc3339,
     withdrawn: bool,
     /// The owner's original text, including any follow-up comments.
-    #[schema(value_type = String)]
     text: Zeroizing<String>,
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
@@ -134,7 +132,7 @@ pub struct NewAddition {
     /// The comment, which is appended to the original text with today's date and is not published.
     /// Optional for a withdrawal.
     #[serde(default)]
-    #[schema(value_type = String, max_length = 2000)]
+    #[schema(max_length = 2000)]
     text: Zeroizing<String>,
     /// Whether to withdraw the objection. This cannot be undone. It requires an owner token
     /// obtained with a verification code, so a remembered sign-in is not enough.

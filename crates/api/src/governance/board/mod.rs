@@ -65,7 +65,6 @@ struct NewBoardEntry {
     annexes: Vec<Annex>,
     /// The id of an entry of the same kind that this one replaces. The result of a consultation
     /// cannot be replaced.
-    #[schema(value_type = Option<String>)]
     corrects: Option<BoardEntryId>,
     /// Only for the kind `accounts`. The opening balance must match the closing balance of the
     /// previous period.

@@ -32,7 +32,6 @@ struct IssuePhotoPath {
 #[serde(deny_unknown_fields)]
 struct IssueQuery {
     /// The id of a consultation. If given, only the objections to that consultation are returned.
-    #[param(value_type = Option<String>)]
     list: Option<NamedListId>,
     /// `true` lists only closed issues. `false` lists the others, and for staff also those with a
     /// reply that awaits approval.

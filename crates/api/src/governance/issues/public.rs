@@ -22,7 +22,6 @@ use crate::governance::issues::{
 struct PublicIssueQuery {
     /// The id of a consultation, to get the objections to it. If omitted, the community's general
     /// issues are returned.
-    #[param(value_type = Option<String>)]
     list: Option<NamedListId>,
 }
 
@@ -32,22 +31,21 @@ struct PublicIssueQuery {
 #[request]
 struct IssueBody {
     /// To object to a published consultation, give its id.
-    #[schema(value_type = Option<String>)]
     list: Option<NamedListId>,
     /// The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 40)]
+    #[schema(min_length = 1, max_length = 40)]
     name: Zeroizing<String>,
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     room: Zeroizing<String>,
     /// A phone number or another way to reach the reporter.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 100)]
+    #[schema(min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
     /// A description of the problem. The property company can read it if the issue is assigned to
     /// the company.
-    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    #[schema(min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
     /// Which of `name`, `room` and `contact` the property company may see. By default none.
     #[serde(default)]
@@ -61,7 +59,6 @@ struct RaisedIssue {
     number: i64,
     /// Send it in the `Yepiao-Secret` header to add photos, and to read replies that are not public
     /// yet. It cannot be shown again.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
 }
 

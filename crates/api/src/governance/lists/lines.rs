@@ -71,7 +71,7 @@ struct NewListLine {
     #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
     signature: Option<String>,
     /// Required for `paper` and `mandate`: the id of the scan.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     scan: Option<FileId>,
     /// Required for `mandate`: the name of the proxy who signed for the owner.
     #[schema(max_length = 40)]

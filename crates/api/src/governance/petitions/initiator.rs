@@ -32,19 +32,19 @@ struct SignaturePath {
 /// The phone number that was used to open a petition.
 #[request]
 struct InitiatorPhone {
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Zeroizing<String>,
 }
 
 /// The initiator's phone number, with the SMS code that it received.
 #[request]
 struct InitiatorProof {
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Zeroizing<String>,
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
     /// Revokes all earlier passes and cookies for this number, for example after losing a phone.
     sign_out_others: Option<bool>,
@@ -69,7 +69,7 @@ struct OwnPetitions {
 struct CollectedSignature {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// Only if the community has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,

@@ -34,11 +34,10 @@ use crate::governance::petitions::views::{
 struct Petitioner {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// Only if the community has no roll: the mobile number that receives the code. Otherwise it is
     /// ignored.
-    #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
     /// Only if the community has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
@@ -54,10 +53,10 @@ impl From<Petitioner> for Claimant {
 #[request]
 struct PetitionerProof {
     owner: Petitioner,
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
 }
 
@@ -85,11 +84,11 @@ struct PetitionRequest {
     owner: Petitioner,
     /// Omit this and `code` if you send the pass from a fresh in-person check.
     #[serde(default)]
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
     #[serde(default)]
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
 }
 

@@ -27,7 +27,6 @@ use yepiao_store::Timestamp;
 #[response]
 pub(super) struct PetitionChallenge {
     /// Send this value back together with the SMS code.
-    #[schema(value_type = String)]
     pub(super) challenge: Zeroizing<String>,
     pub(super) sms_unavailable: Option<SmsUnavailable>,
 }
@@ -36,7 +35,6 @@ pub(super) struct PetitionChallenge {
 #[response]
 pub(super) struct PetitionPass {
     /// Send this value in the header `Yepiao-Secret`.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
     expires_at: Rfc3339,
 }

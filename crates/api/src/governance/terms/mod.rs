@@ -109,7 +109,6 @@ struct TermMemberUpdate {
     unit: Option<Unit>,
     /// The id of the person's account, which must already have the role `chair` or `member`. If
     /// omitted, the linked account stays the same.
-    #[schema(value_type = Option<String>)]
     account: Option<AccountId>,
 }
 

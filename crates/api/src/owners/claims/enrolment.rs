@@ -44,14 +44,13 @@ struct NewWay {
 #[request]
 struct HandwrittenCode {
     /// The six digits on the note in the photo.
-    #[schema(value_type = String, max_length = 20, example = "482915")]
+    #[schema(max_length = 20, example = "482915")]
     code: Zeroizing<String>,
 }
 
 /// A registration that this phone holds.
 #[response]
 struct HeldRegistration {
-    #[schema(value_type = String)]
     key: Zeroizing<String>,
     claim: ClaimState,
 }
@@ -68,7 +67,6 @@ struct RegisteredPass {
     /// The owner's `id` in `GET …/owner/resume`.
     owner: String,
     /// A pass like the ones from `GET …/owner/resume`. It never counts as fresh.
-    #[schema(value_type = String)]
     pass: Zeroizing<String>,
 }
 

@@ -11,7 +11,7 @@ use yepiao_server::views::sms::SmsUnavailable;
 #[request]
 struct ClaimantPhone {
     /// A mainland China mobile number.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Zeroizing<String>,
 }
 
@@ -19,7 +19,6 @@ struct ClaimantPhone {
 #[response]
 struct ClaimantChallenge {
     /// Identifies this request. Send it back together with the code.
-    #[schema(value_type = String)]
     challenge: Zeroizing<String>,
     sms_unavailable: Option<SmsUnavailable>,
 }
@@ -27,13 +26,13 @@ struct ClaimantChallenge {
 /// A phone number and the code that was sent to it.
 #[request]
 struct ClaimantProof {
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Zeroizing<String>,
     /// The `challenge` returned when the code was requested.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
 }
 
@@ -42,7 +41,6 @@ struct ClaimantProof {
 struct ClaimantPass {
     /// The pass, which is valid for an hour. Send it in the `Yepiao-Secret` header to access these
     /// claims, or as `phone_pass` to verify the phone number of a new claim.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
     /// Newest first, at most 50.
     claims: Vec<OwnClaim>,

@@ -37,12 +37,12 @@ struct ClaimFilePath {
 struct NewClaim {
     unit: Unit,
     /// The name as written on the document.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// A mobile number, a landline, or `+` and an international number. It is stored encrypted, and
     /// added to the roll if the claim is confirmed. Only mainland mobile numbers receive SMS. It
     /// can be left out, unless `is_phone_change` is set, which needs a mobile number.
-    #[schema(value_type = Option<String>, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Option<Zeroizing<String>>,
     /// The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
     /// `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记. The default is
@@ -54,13 +54,12 @@ struct NewClaim {
     /// she then needs no slip. Without it, the claim only corrects the roll.
     way: Option<Way>,
     /// Further remarks.
-    #[schema(value_type = Option<String>, max_length = 500)]
+    #[schema(max_length = 500)]
     note: Option<Zeroizing<String>>,
     /// Whether the claimant is already on the roll and only wants to change their number to
     /// `phone`. Staff must answer within three days.
     is_phone_change: Option<bool>,
     /// The pass from `…/claims/pass`. If it is valid for `phone`, staff see the number as verified.
-    #[schema(value_type = Option<String>)]
     phone_pass: Option<Zeroizing<String>>,
 }
 
@@ -72,15 +71,13 @@ struct CreatedClaim {
     #[schema(example = "K7P4-92XD")]
     number: String,
     /// The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
     /// Present if you sent `way`. Only this key can change the registration or open a ballot, and
     /// `secret` only shows its status. Browsers also get it as a cookie.
-    #[schema(value_type = String)]
     key: Option<Zeroizing<String>>,
     /// Present if you sent `way`. For her photo, the owner writes 业主投票 and these six digits on a
     /// note, signs it and lays it over the portrait on her ID card.
-    #[schema(value_type = String, example = "482915")]
+    #[schema(example = "482915")]
     code: Option<Zeroizing<String>>,
 }
 

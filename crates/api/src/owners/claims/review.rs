@@ -93,7 +93,6 @@ struct EnrolmentDetails {
     /// Why you may not see the photo. `photo` and `code` are then missing.
     photo_hidden: Option<BilingualText>,
     /// The six digits that the note must show.
-    #[schema(value_type = String)]
     code: Option<Zeroizing<String>>,
     /// Whether approving the photo lets the owner vote. It does not if she has no slip, or if the
     /// next poll accepts no photos.
@@ -103,7 +102,6 @@ struct EnrolmentDetails {
     /// The photo with which that phone was enrolled.
     earlier_photo: Option<StoredFile>,
     /// The only number on which a call counts as a live check. If it is missing, use video.
-    #[schema(value_type = String)]
     number_to_call: Option<Zeroizing<String>>,
     /// Why you may not do the live check that it is waiting for.
     live_barred: Option<BilingualText>,
@@ -138,15 +136,11 @@ impl EnrolmentDetails {
 #[convert(from = PersonalData)]
 #[response]
 struct Claimant {
-    #[schema(value_type = String)]
     name: Zeroizing<String>,
     /// Empty if the claimant gave no number.
-    #[schema(value_type = String)]
     phone: Zeroizing<String>,
-    #[schema(value_type = String)]
     note: Option<Zeroizing<String>>,
     /// The answer that was given to the claimant.
-    #[schema(value_type = String)]
     answer: Option<Zeroizing<String>>,
 }
 
@@ -173,7 +167,7 @@ struct Confirmation {
     /// The version of the roll on which the decision is based: the `base` that was shown with the
     /// claim. You need it only with `becomes`. Omit it if there is no roll yet. `new_unit` then starts one, which needs
     /// `PUT …/roll/official-totals` before any vote.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     base: Option<RollId>,
     /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
     /// `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
@@ -182,11 +176,11 @@ struct Confirmation {
     #[schema(example = "joins")]
     becomes: Option<String>,
     /// For `replaces`: the name of the holder to replace. If omitted, all holders are replaced.
-    #[schema(value_type = Option<String>, max_length = 60)]
+    #[schema(max_length = 60)]
     instead_of: Option<Zeroizing<String>>,
     /// The ID number as written on the document. Only a keyed digest and the last four characters
     /// are stored.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// The owner's share of the unit (份额).
     #[schema(max_length = 60)]

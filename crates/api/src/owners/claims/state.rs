@@ -36,7 +36,6 @@ pub(super) struct ClaimState {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     left_out: bool,
     /// The preparatory group's answer.
-    #[schema(value_type = String)]
     answer: Option<Zeroizing<String>>,
     /// The documents. For a claim that enrols a phone, only its key lists them.
     files: Vec<StoredFile>,
@@ -89,11 +88,9 @@ struct EnrolmentState {
 #[response]
 struct OwnEnrolment {
     /// The name as it was entered. Empty once erased.
-    #[schema(value_type = String)]
     name: Zeroizing<String>,
     /// The six digits for the handwritten note. They can move the registration, so they are missing
     /// once it takes no more photos.
-    #[schema(value_type = String)]
     code: Option<Zeroizing<String>>,
     /// Whether `POST …/owner/registered-pass` would sign this phone in to My Home.
     opens_home: bool,

@@ -57,21 +57,20 @@ struct FlatContent {
 #[request]
 struct FlatOwner {
     /// The full name, read as in an import, or `空置` if the flat's owner is unknown.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// The kind of ID document in Chinese, such as `护照`. ID cards and companies do not need it.
     id_kind: Option<String>,
     /// If it is omitted or empty, the owner with this name keeps their ID number. Only a keyed
     /// digest and the last four characters are stored.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// All of the owner's phone numbers, read as in an import. They replace the imported numbers if
     /// the owner is new to the flat or gets another mobile number, and are otherwise ignored. A
     /// number that the owner registered or staff entered always stays.
-    #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
     /// The name of a minor's guardian.
-    #[schema(value_type = Option<String>, max_length = 60)]
+    #[schema(max_length = 60)]
     guardian: Option<Zeroizing<String>>,
 }
 

@@ -195,7 +195,6 @@ struct CompleteImportBody {
     /// The id of the newest roll version. It is required if the roll changed after the upload. By
     /// sending it, the caller confirms that the changes made since the import's `base` version may
     /// be overwritten.
-    #[schema(value_type = Option<String>)]
     over: Option<RollId>,
     /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
     /// only part of the community.

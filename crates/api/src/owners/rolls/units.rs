@@ -253,16 +253,16 @@ impl UnitCorrection {
 #[convert(into = CorrectedOwner)]
 #[request]
 struct OwnerCorrection {
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
     /// The ID number as written on the document. If omitted, the right holder with this name keeps
     /// their ID number. Another number counts as a sale, so the phone numbers are not kept. Only a
     /// keyed digest and the last four characters are stored.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the
     /// mobile ones are removed.
-    #[schema(value_type = Option<String>, max_length = 30)]
+    #[schema(max_length = 30)]
     phone: Option<Zeroizing<String>>,
     /// Set to true to replace the existing mobile numbers with `phone`. Otherwise they are kept as
     /// secondary numbers.

@@ -41,7 +41,7 @@ struct OverlapPath {
 #[serde(deny_unknown_fields)]
 struct BaseVersionQuery {
     /// The id of the older version to compare with. Defaults to the previous version.
-    #[param(value_type = Option<String>, max_length = 64)]
+    #[param(max_length = 64)]
     since: Option<RollId>,
 }
 

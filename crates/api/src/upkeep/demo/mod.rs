@@ -110,7 +110,6 @@ struct TourStatus<'s> {
 #[request]
 struct DemoOwner {
     unit: Unit,
-    #[schema(value_type = String)]
     name: Zeroizing<String>,
 }
 

@@ -17,7 +17,6 @@ pub(super) fn routes(router: &mut Router) {
 #[response(as = RealNameLink)]
 struct IdentityLinkView {
     /// The external service's URL, which the voter opens.
-    #[schema(value_type = String)]
     address: Zeroizing<String>,
     /// When the reference in the URL expires.
     expires_at: Rfc3339,
@@ -30,10 +29,10 @@ struct IdentityReport {
     #[schema(max_length = 64)]
     reference: String,
     /// Name as on the identity document.
-    #[schema(value_type = String, max_length = 200)]
+    #[schema(max_length = 200)]
     name: Zeroizing<String>,
     /// The last four characters of the ID number.
-    #[schema(value_type = String, max_length = 16)]
+    #[schema(max_length = 16)]
     last_four: Zeroizing<String>,
 }
 

@@ -13,15 +13,14 @@ use yepiao_server::views::rolls::Unit;
 struct NewOwnRequest {
     unit: Option<Unit>,
     /// The voting session, if the requester has the slip.
-    #[schema(value_type = Option<String>)]
     session: Option<Zeroizing<String>>,
     way: Way,
     /// The number for staff to call back: a mobile number, or an international number starting with
     /// `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
-    #[schema(value_type = Option<String>, example = "13900002468")]
+    #[schema(example = "13900002468")]
     phone: Option<Zeroizing<String>>,
     /// For `post`: where to send the ballot. Staff use it once they have checked with the owner.
-    #[schema(value_type = Option<String>, max_length = 200)]
+    #[schema(max_length = 200)]
     address: Option<Zeroizing<String>>,
 }
 
@@ -30,7 +29,6 @@ struct NewOwnRequest {
 struct CreatedOwnRequest {
     /// Send this in the `Yepiao-Secret` header to check the request's status. It grants no other
     /// access.
-    #[schema(value_type = String)]
     ticket: Zeroizing<String>,
     request: OwnRequest,
 }

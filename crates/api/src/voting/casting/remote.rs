@@ -24,23 +24,23 @@ fn identify_by(serial: Zeroizing<String>) -> impl Fn(&mut Context<'_>) -> Result
 #[request]
 struct SentSlip {
     /// The serial in the message. Spaces, hyphens and lower case are accepted.
-    #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
+    #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: Zeroizing<String>,
 }
 
 /// The information that proves the voter's identity.
 #[request(as = ReleaseAsked)]
 struct CredentialRequest {
-    #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
+    #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: Zeroizing<String>,
     /// The `challenge` returned when the code was sent.
     #[schema(max_length = 64)]
     challenge: String,
     /// The code from the SMS.
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     code: Zeroizing<String>,
     /// The last four characters of the voter's ID number.
-    #[schema(value_type = String, max_length = 16)]
+    #[schema(max_length = 16)]
     last_four: Zeroizing<String>,
 }
 
@@ -52,11 +52,9 @@ struct CredentialResponse {
     poll: String,
     /// The secret credential. In the link on a printed slip, this is the text between `#` and the
     /// serial.
-    #[schema(value_type = String)]
     credential: Zeroizing<String>,
     /// A single-use secret that proves the code was entered. If the page sends it back when
     /// starting a session within ten minutes, no second code is needed.
-    #[schema(value_type = String)]
     #[maps_to(release_token)]
     release: Zeroizing<String>,
 }

@@ -44,10 +44,8 @@ struct RequestCallbacks {
 #[response]
 struct RequestCallback {
     way: Way,
-    #[schema(value_type = String)]
     phone: Zeroizing<String>,
     /// Where the caller wants the paper ballot posted.
-    #[schema(value_type = Option<String>)]
     address: Option<Zeroizing<String>>,
     is_address_approved: bool,
 }
@@ -56,7 +54,7 @@ struct RequestCallback {
 #[request]
 struct AddressApproval {
     /// The address, exactly as the request has it.
-    #[schema(value_type = String, max_length = 200)]
+    #[schema(max_length = 200)]
     address: Zeroizing<String>,
     method: LiveMethod,
 }

@@ -70,7 +70,7 @@ struct NewSession {
     proof: PossessionProof,
     /// The `release` value that was returned with the credential of a slip sent by SMS. With it,
     /// the voter counts as identified and can get a token immediately.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     release: Option<Zeroizing<String>>,
 }
 
@@ -150,7 +150,7 @@ struct CurrentBallot {
 /// Identifies a voting session.
 #[request(as = CastSessionId)]
 pub(super) struct SessionBody {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     pub(super) session: Zeroizing<String>,
 }
 
@@ -191,7 +191,7 @@ impl CodeSent {
 /// The second factor.
 #[request]
 struct SecondFactor {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     session: Zeroizing<String>,
     /// The kind of second factor: `sms` for a code that was sent, `digits` for the last four
     /// characters of the ID number.
@@ -202,14 +202,14 @@ struct SecondFactor {
     #[schema(max_length = 64)]
     challenge: String,
     /// The code or characters that the voter typed.
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     typed: Zeroizing<String>,
 }
 
 /// A voting session, with the proofs that staff have approved this phone.
 #[request]
 struct CheckedPasses {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     session: Zeroizing<String>,
     /// The keys of registrations, or secrets from `GET …/owner/resume`. At most eight are read.
     #[schema(value_type = Vec<String>, max_items = 4)]
@@ -227,7 +227,7 @@ enum Level {
 /// A new proof of possession for a session whose voter was identified.
 #[request]
 struct Renewal {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     session: Zeroizing<String>,
     #[schema(max_length = 64)]
     credential: String,

@@ -13,7 +13,7 @@ use crate::voting::counting::progress::CountProgress;
 #[request(as = SignatureGiven)]
 struct SignatureBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
     /// The output of `yepiao trustee sign`, byte for byte.
     signature: String,
@@ -23,7 +23,7 @@ struct SignatureBody {
 #[request(as = ShareGiven)]
 struct ShareBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
     /// The output of `yepiao trustee decrypt`, byte for byte.
     share: String,

@@ -180,7 +180,7 @@ struct NewDeliveries {
     voters: Vec<i64>,
     how: DeliveryMethod,
     /// The account that delivered the slips. Defaults to the caller.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     by: Option<AccountId>,
 }
 

@@ -29,7 +29,7 @@ struct NewVisit {
     #[schema(format = DateTime, max_length = 40)]
     at: String,
     /// The slip's id, taken from the list of households. Required if the slip was delivered.
-    #[schema(value_type = Option<String>, max_length = 64, nullable = false)]
+    #[schema(max_length = 64, nullable = false)]
     slip: Option<SlipId>,
     #[schema(nullable = false)]
     recipient: Option<SlipRecipient>,

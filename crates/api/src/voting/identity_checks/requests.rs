@@ -47,11 +47,11 @@ struct CheckOffer {
 #[request]
 struct NewCheckRequest {
     /// The key of the registration that the check is to approve.
-    #[schema(value_type = Option<String>, max_length = 300)]
+    #[schema(max_length = 300)]
     key: Option<Zeroizing<String>>,
     unit: Option<Unit>,
     /// The name as written on the roll.
-    #[schema(value_type = Option<String>, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Option<Zeroizing<String>>,
 }
 
@@ -61,7 +61,6 @@ struct CheckRequest {
     /// Twelve digits to show to the witness, as text or as a QR code.
     serial: String,
     /// Needed to collect the result. Do not display it.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
     expires_at: Rfc3339,
 }
@@ -69,7 +68,7 @@ struct CheckRequest {
 /// The secret that was returned with a request.
 #[request]
 struct CheckRequestSecret {
-    #[schema(value_type = String, max_length = 200)]
+    #[schema(max_length = 200)]
     secret: Zeroizing<String>,
 }
 
@@ -80,7 +79,6 @@ struct CheckProgress {
     owner: Option<String>,
     /// A pass that counts as fresh for an hour after the check, like one obtained with an SMS code.
     /// Send it in the header `Yepiao-Secret`.
-    #[schema(value_type = Option<String>)]
     pass: Option<Zeroizing<String>>,
 }
 

@@ -49,14 +49,14 @@ struct NewNomination {
     origin: NominationOrigin,
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
     /// The ID number. It is used only to distinguish people with the same name in one unit, and is
     /// not stored.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// The nominee's phone number. Defaults to the number on the roll.
-    #[schema(value_type = Option<String>, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Option<Zeroizing<String>>,
     /// A self-nomination needs `statements`, `pledged` and `publishable`. A recommended nominee
     /// adds them when she agrees to stand.

@@ -56,7 +56,6 @@ struct Nomination {
     version: i64,
     /// The nominee's name. Present only in lists requested with `names=true`, and only until the
     /// data is erased.
-    #[schema(value_type = Option<String>)]
     name: Option<Zeroizing<String>>,
     /// Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
     /// nominee or recommended them. Present only in responses to `GET`, and only until the data is
@@ -92,7 +91,6 @@ struct CreatedNomination {
     number: String,
     /// The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
     /// the nominee should have it.
-    #[schema(value_type = String)]
     secret: Zeroizing<String>,
 }
 

@@ -31,7 +31,7 @@ struct NumberPath {
 struct CodeRequest {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
 }
 
@@ -40,7 +40,6 @@ struct CodeRequest {
 #[response]
 struct CodeSent {
     /// Identifies this request. Send it back together with the code.
-    #[schema(value_type = String)]
     challenge: Zeroizing<String>,
     expires_at: Rfc3339,
     sms_unavailable: Option<SmsUnavailable>,
@@ -57,13 +56,13 @@ impl CodeSent {
 struct SelfNomination {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// The `challenge` returned when the code was requested.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
     form: NominationForm,
 }
@@ -72,10 +71,10 @@ struct SelfNomination {
 #[request]
 struct Consent {
     /// The `challenge` returned when the code was requested.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
     form: NominationForm,
 }

@@ -123,7 +123,6 @@ struct NomineeRegistration {
 #[response]
 struct Nominee {
     form: SubmittedForm,
-    #[schema(value_type = String)]
     phone: Option<Zeroizing<String>>,
     /// Whether the nominee's identity was verified with a code sent to the phone number on the
     /// roll.

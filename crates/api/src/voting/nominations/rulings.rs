@@ -20,7 +20,7 @@ struct NomineeMatch {
     /// A flat that the nominee owns.
     unit: Unit,
     /// The name as the roll now spells it.
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
 }
 

@@ -21,10 +21,10 @@ use crate::voting::nominations::{
 pub(super) struct NewUncheckedForm {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// A number that the reviewers can call. It may be a landline, or start with `+`.
-    #[schema(value_type = Option<String>, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Option<Zeroizing<String>>,
     form: NominationForm,
 }

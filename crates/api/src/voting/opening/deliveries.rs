@@ -19,7 +19,7 @@ struct NewDelivery {
     #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
     /// The account that delivered the slip. Defaults to the caller.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     by: Option<AccountId>,
 }
 

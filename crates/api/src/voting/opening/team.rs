@@ -26,7 +26,7 @@ struct NewTeam {
 #[request]
 struct NewTeamMember {
     /// The account of a member, teller or canvasser of the community.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     account: Option<AccountId>,
     /// The name of somebody to invite.
     #[schema(max_length = 40)]

@@ -11,7 +11,7 @@ use crate::voting::opening::trustees::TrusteeTable;
 #[request(as = ByLink)]
 struct CeremonyLinkBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
 }
 
@@ -19,7 +19,7 @@ struct CeremonyLinkBody {
 #[request(as = NewTrusteeMessage)]
 struct CeremonyMessageBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
     /// The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
     /// member's part of the joint key.

@@ -62,7 +62,6 @@ struct PollBody {
     /// The id of the submitted petition that this poll responds to. The suggested dates then take
     /// the petition's deadline into account. If omitted, the current value is kept.
     #[serde(default)]
-    #[schema(value_type = Option<String>)]
     petition: Option<NamedListId>,
     /// Whether this is the community's first meeting, whose notices cite additional local articles.
     /// If omitted, a poll keeps its value. A new poll is a first meeting if the community has never

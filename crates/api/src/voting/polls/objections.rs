@@ -59,19 +59,19 @@ struct NewObjection {
     about: String,
     /// The objector's name (姓名). Stored encrypted, and published masked, like `王**`.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 40)]
+    #[schema(min_length = 1, max_length = 40)]
     name: Zeroizing<String>,
     /// The objector's room number (房号). Stored encrypted.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     room: Zeroizing<String>,
     /// Phone number or another way to reach the objector. Stored encrypted.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 100)]
+    #[schema(min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
     /// The objection's text, stored encrypted. Only a summary is published, together with the
     /// answer.
-    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    #[schema(min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
     /// The flat that the objection is about, if different from `room`. Stored encrypted.
     flat: Option<Unit>,

@@ -51,7 +51,7 @@ struct Announcement {
     /// The id of the published roll version. Set it to use that version for the vote even if a
     /// newer roll was imported later. Corrections made to individual units since the publication
     /// are always included.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     keep_roll: Option<RollId>,
     /// The reason for shortening a legal period. It is published. Without it, the step is refused
     /// until the period ends. To shorten several periods, give a reason for each in
