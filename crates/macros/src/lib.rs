@@ -15,7 +15,7 @@ use syn::{Error, parse_macro_input};
 /// Declares a handler's method and path, as in `#[route(GET, "/api/v1/me")]`. The first paragraph
 /// of its doc comment is the operation's summary, and the rest is the description.
 ///
-/// These attributes can follow it:
+/// These attributes can follow it. The description of a response or header may be a constant.
 ///
 /// | Attribute | Meaning |
 /// |---|---|

@@ -8,8 +8,8 @@ use quote::quote;
 use syn::parse::{Parse, ParseStream};
 use syn::punctuated::Punctuated;
 use syn::{
-    Attribute, Error, Ident, ItemFn, LitInt, LitStr, Path, PathArguments, Result, Token, Type,
-    parenthesized,
+    Attribute, Error, Expr, Ident, ItemFn, LitInt, LitStr, Path, PathArguments, Result, Token,
+    Type, parenthesized,
 };
 
 mod keyword {
@@ -121,7 +121,7 @@ fn read_header(attribute: &Attribute, is_required: bool) -> Result<TokenStream> 
     attribute.parse_args_with(|input: ParseStream<'_>| {
         let name: LitStr = input.parse()?;
         expect_comma_or_end(input)?;
-        let description: LitStr = input.parse()?;
+        let description: Expr = input.parse()?;
         expect_comma_or_end(input)?;
         let value: Type =
             if input.is_empty() { syn::parse_quote!(String) } else { input.parse()? };
@@ -149,7 +149,7 @@ fn parse_body(input: ParseStream<'_>) -> Result<TokenStream> {
 fn parse_response(input: ParseStream<'_>) -> Result<(u16, TokenStream)> {
     let status: LitInt = input.parse()?;
     expect_comma_or_end(input)?;
-    let description: LitStr = input.parse()?;
+    let description: Expr = input.parse()?;
     expect_comma_or_end(input)?;
 
     let mut json = quote!(None);

@@ -5,25 +5,12 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::offices::{self, OfficeInput};
 use yepiao_flows::base::fields;
+use yepiao_server::http::paths::{AccountPath, InvitationPath};
 use yepiao_server::http::staff_sms;
 use yepiao_server::prelude::*;
 use yepiao_server::views::invitations::{Invitation, Link};
 use yepiao_server::views::offices::OfficeView;
 use yepiao_store::accounts::office::{Office, OfficeAccount};
-
-/// Path parameters of an office staff account.
-#[path_params]
-struct OfficeAccountPath {
-    /// The account's id.
-    account: AccountId,
-}
-
-/// Path parameters of an office's invitation.
-#[path_params]
-struct OfficeInvitationPath {
-    /// The invitation's id.
-    invitation: InvitationId,
-}
 
 /// A new subdistrict office or district.
 #[request]
@@ -190,7 +177,7 @@ fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>
 #[responds(204, "Removed")]
 fn remove_office_staff(
     call: StaffCall<OfficeAccess>,
-    path: PathParams<OfficeAccountPath>,
+    path: PathParams<AccountPath>,
 ) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         offices::remove_staff(ctx, access, &path.account)?;
@@ -205,7 +192,7 @@ fn remove_office_staff(
 #[responds(201, "The link", Link)]
 async fn create_office_reset_link(
     call: StaffCall<OfficeAccess>,
-    path: PathParams<OfficeAccountPath>,
+    path: PathParams<AccountPath>,
 ) -> Answer {
     let service = call.shared_service();
     let account = path.account.clone();
@@ -260,7 +247,7 @@ fn list_office_invitations(
 #[responds(204, "Withdrawn")]
 fn withdraw_office_invitation(
     call: StaffCall<OfficeAccess>,
-    path: PathParams<OfficeInvitationPath>,
+    path: PathParams<InvitationPath>,
 ) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         invite::withdraw_from_office(ctx, access, &path.invitation)?;

@@ -4,6 +4,7 @@ use yepiao_flows::accounts::roles::{Permission, Role};
 use yepiao_flows::accounts::{invite, staff};
 use yepiao_flows::base::fields;
 use yepiao_flows::voting::balloting::team;
+use yepiao_server::http::paths::{AccountPath, InvitationPath};
 use yepiao_server::http::staff_sms;
 use yepiao_server::prelude::*;
 use yepiao_server::views::invitations::{Invitation, Link};
@@ -24,20 +25,6 @@ impl RolePath {
     fn role(&self) -> Result<Role, Error> {
         Role::parse(&self.role).ok_or(Error::NotFound)
     }
-}
-
-/// Path parameters of a staff member.
-#[path_params]
-struct AccountPath {
-    /// The account's id.
-    account: AccountId,
-}
-
-/// Path parameters of an invitation.
-#[path_params]
-struct InvitationPath {
-    /// The invitation's id.
-    invitation: InvitationId,
 }
 
 /// A staff member's account with one of their roles.

@@ -3,7 +3,7 @@
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_macros::path_params;
-use yepiao_store::ids::{CommunityId, OfficeId, PollId};
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId, PollId};
 
 use crate::state::urls::percent_encode;
 
@@ -35,6 +35,27 @@ pub struct PollPath {
 pub struct PublicPollPath {
     /// The poll's id.
     pub poll: PollId,
+}
+
+/// Path parameters of a staff account.
+#[path_params]
+pub struct AccountPath {
+    /// The account's id.
+    pub account: AccountId,
+}
+
+/// Path parameters of an invitation.
+#[path_params]
+pub struct InvitationPath {
+    /// The invitation's id.
+    pub invitation: InvitationId,
+}
+
+/// Path parameters of a voter in a poll.
+#[path_params]
+pub struct VoterPath {
+    /// The voter's number on the roll.
+    pub number: i64,
 }
 
 /// Path parameters of a flat.

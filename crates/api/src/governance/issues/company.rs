@@ -1,15 +1,9 @@
 //! The property company's accounts. They are invited like staff, with the role `property_company`.
 
 use yepiao_flows::governance::issues::company;
+use yepiao_server::http::paths::AccountPath;
 use yepiao_server::prelude::*;
 use yepiao_store::accounts::company_staff::CompanyAccount;
-
-/// Path parameters of an account of the property company.
-#[path_params]
-struct CompanyAccountPath {
-    /// The account's id.
-    account: AccountId,
-}
 
 /// An account of an employee of the property company.
 #[convert(from = CompanyAccount)]
@@ -48,7 +42,7 @@ fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingA
 /// This takes effect immediately. Only the chair and operators may do this.
 #[route(DELETE, "/api/v1/communities/{community}/company-staff/{account}")]
 #[responds(204, "Removed")]
-fn remove_company_staff(call: StaffCall, path: PathParams<CompanyAccountPath>) -> PendingAnswer {
+fn remove_company_staff(call: StaffCall, path: PathParams<AccountPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         company::remove_account(ctx, access, &path.account)?;
         Ok(reply::no_content())

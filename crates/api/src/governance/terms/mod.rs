@@ -30,6 +30,8 @@ use yepiao_server::{
 };
 use yepiao_store::ids::{AccountId, TermId};
 
+const AWAITS_APPROVAL: &str = "The unchanged term, because the change needs a second approver";
+
 /// Path parameters of a term.
 #[path_params]
 struct TermPath {
@@ -258,12 +260,7 @@ fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 /// may need a second approver (see `…/term-proposals`).
 #[route(POST, "/api/v1/communities/{community}/terms")]
 #[responds(201, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
@@ -289,12 +286,7 @@ fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
 #[route(PUT, "/api/v1/communities/{community}/terms/{term}")]
 #[header("If-Match", "The term's latest ETag")]
 #[responds(200, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn update_term(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -323,12 +315,7 @@ fn update_term(
 /// Add the winner of a by-election that was held outside this service.
 #[route(POST, "/api/v1/communities/{community}/terms/{term}/members")]
 #[responds(201, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn add_member(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -350,12 +337,7 @@ fn add_member(
 #[route(PUT, "/api/v1/communities/{community}/terms/{term}/members/{member}")]
 #[header("If-Match", "The term's latest ETag")]
 #[responds(200, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn update_member(
     call: StaffCall,
     path: PathParams<MemberPath>,
@@ -389,12 +371,7 @@ fn update_member(
 /// member immediately.
 #[route(POST, "/api/v1/communities/{community}/terms/{term}/events")]
 #[responds(201, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn record_event(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -415,12 +392,7 @@ fn record_event(
 /// undone.
 #[route(DELETE, "/api/v1/communities/{community}/terms/{term}/events/{event}")]
 #[responds(204, "Undone")]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn withdraw_event(call: StaffCall, path: PathParams<EventPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;

@@ -16,6 +16,9 @@ use yepiao_store::owners::enrolment::Way;
 use crate::owners::claims::StoredFile;
 use crate::owners::claims::state::ClaimState;
 
+const ERASURE_PROOF: &str =
+    "The claim's key if it has one, or else its secret or a pass for its phone";
+
 /// Path parameters of a claim.
 #[path_params]
 pub(super) struct ClaimNumberPath {
@@ -182,10 +185,7 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
 /// Remove a photo or document from an undecided claim.
 #[route(DELETE, "/api/v1/public/claims/{number}/files/{file}")]
 #[operation_id = "detach"]
-#[header(
-    "Yepiao-Secret",
-    "The claim's key if it has one, or else its secret or a pass for its phone"
-)]
+#[header("Yepiao-Secret", ERASURE_PROOF)]
 #[responds(204, "Deleted")]
 async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     call.check_attempt_limit()?;
@@ -204,10 +204,7 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 /// its approval, but it is kept as evidence if it has opened a ballot or changed the roll.
 #[route(DELETE, "/api/v1/public/claims/{number}")]
 #[operation_id = "withdraw"]
-#[header(
-    "Yepiao-Secret",
-    "The claim's key if it has one, or else its secret or a pass for its phone"
-)]
+#[header("Yepiao-Secret", ERASURE_PROOF)]
 #[responds(204, "Withdrawn")]
 async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;

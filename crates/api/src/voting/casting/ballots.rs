@@ -10,6 +10,7 @@ use yepiao_flows::voting::balloting::casting::void;
 use yepiao_flows::voting::convening::log::lost_receipts::{self, AcceptedReceipt};
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
+use yepiao_server::http::paths::VoterPath;
 use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
@@ -67,13 +68,6 @@ struct Trackers {
     /// The full trackers in base64. The list is empty if no ballot matches, and almost never has
     /// more than one entry.
     trackers: Vec<String>,
-}
-
-/// Path parameters of a voter.
-#[path_params]
-struct VoterBallotPath {
-    /// The voter's number on the roll.
-    number: i64,
 }
 
 /// The reason for voiding a ballot.
@@ -209,7 +203,7 @@ async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
 #[responds(200, "Voided", VoidedBallot)]
 fn void_ballot(
     call: StaffCall,
-    path: PathParams<VoterBallotPath>,
+    path: PathParams<VoterPath>,
     body: Body<VoidBallotBody>,
 ) -> PendingAnswer {
     call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {

@@ -13,6 +13,7 @@ use yepiao_flows::voting::balloting::doors::ticks::TickStage;
 use yepiao_flows::voting::balloting::doors::{flats, photos};
 use yepiao_flows::voting::balloting::opening::deliveries::{self, DeliveryMethod, Filter};
 use yepiao_flows::voting::convening::polls;
+use yepiao_server::http::paths::VoterPath;
 use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
@@ -191,13 +192,6 @@ struct RecordedDeliveries {
     deliveries: Vec<String>,
 }
 
-/// Path parameters of a home.
-#[path_params]
-struct HomePath {
-    /// The voter's number on the roll.
-    number: i64,
-}
-
 /// The numbers that came with the roll. There may be none.
 #[response]
 struct NumbersToCall {
@@ -297,7 +291,7 @@ fn deliver_to_homes(call: StaffCall, body: Body<NewDeliveries>) -> PendingAnswer
 /// The access is recorded in the audit log.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call")]
 #[responds(200, "The numbers", NumbersToCall)]
-async fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> Answer {
+async fn look_up_numbers(call: StaffCall, path: PathParams<VoterPath>) -> Answer {
     let response = call.write_value_with_poll(move |ctx, access, poll| {
         let phones = homes::look_up_numbers(ctx, access, &poll, path.number)?;
         reply::json(200, &NumbersToCall { phones })

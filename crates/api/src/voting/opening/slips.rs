@@ -10,6 +10,7 @@ use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::opening::{remote, slip_origins};
 use yepiao_flows::voting::convening::{polls, shares};
 use yepiao_flows::{Error, Permission, Refusal, ResultExt as _};
+use yepiao_server::http::paths::VoterPath;
 use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::http::reply;
 use yepiao_server::prelude::{path_params, request, response, route};
@@ -78,13 +79,6 @@ struct SlipView {
     link: Option<String>,
     /// `POST` to this path to get the link's QR code as PNG. Missing if `link` is.
     qr_code_path: Option<String>,
-}
-
-/// Path parameters of a voter.
-#[path_params]
-struct VoterPath {
-    /// The voter's number on the roll.
-    number: i64,
 }
 
 /// The reason for replacing or voiding a slip.
