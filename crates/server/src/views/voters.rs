@@ -60,14 +60,19 @@ impl From<claim::Claim> for Claim {
 }
 
 /// A voter with the state of their slip.
+#[convert(from = SlipSummary)]
 #[response(as = SlipListed)]
 pub struct SlipListItem {
     /// The voter's number on the roll.
     number: i64,
+    #[maps_to(unit.building)]
     building: String,
+    #[maps_to(unit.stair)]
     stair: String,
+    #[maps_to(unit.to_string())]
     room: String,
     /// The address in `room`, split into its components.
+    #[maps_to(unit.clone())]
     address: Address,
     /// Masked name.
     name: String,
@@ -75,6 +80,7 @@ pub struct SlipListItem {
     /// or `void` (and not replaced).
     state: SlipState,
     /// All delivery records of this voter, including earlier slips and records marked as wrong.
+    #[maps_to(records)]
     deliveries: Vec<DeliveryListItem>,
 }
 
@@ -103,21 +109,6 @@ struct DeliveryListItem {
     /// is correct.
     #[maps_to(retraction_reason)]
     taken_back: Option<CorrectionReason>,
-}
-
-impl From<SlipSummary> for SlipListItem {
-    fn from(SlipSummary { number, unit, name, state, records, .. }: SlipSummary) -> Self {
-        Self {
-            number,
-            room: unit.to_string(),
-            address: unit.clone().into(),
-            building: unit.building,
-            stair: unit.stair,
-            name,
-            state,
-            deliveries: records.into_iter().map(DeliveryListItem::from).collect(),
-        }
-    }
 }
 
 /// A paper ballot and its state.

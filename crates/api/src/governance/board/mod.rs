@@ -199,14 +199,10 @@ fn list_board(call: StaffCall, query: QueryParams<BoardQuery>) -> PendingAnswer 
 /// `corrects`.
 #[route(POST, "/api/v1/communities/{community}/board")]
 #[responds(201, "Posted", BoardEntry, headers("Location"))]
-fn post_entry(
-    call: StaffCall,
-    path: PathParams<CommunityPath>,
-    body: Body<NewBoardEntry, MAX_ENTRY_BYTES>,
-) -> PendingAnswer {
+fn post_entry(call: StaffCall, body: Body<NewBoardEntry, MAX_ENTRY_BYTES>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let entry = board::post_staff_entry(ctx, access, body.read()?.parse()?)?;
-        let location = format!("/api/v1/communities/{}/board/{}", path.community, entry.row.id);
+        let location = format!("/api/v1/communities/{}/board/{}", access.community(), entry.row.id);
         Ok(reply::with_header(
             reply::json(201, &BoardEntry::new(ctx, entry)?)?,
             "Location",

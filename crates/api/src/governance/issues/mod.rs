@@ -132,18 +132,7 @@ impl From<IssueCount> for IssueCounts {
 
 impl From<IssueProgress> for PublicIssue {
     fn from(progress: IssueProgress) -> Self {
-        let IssueProgress {
-            row,
-            is_overdue,
-            is_past_first_due,
-            first_due,
-            withdrawn_at,
-            take_downs,
-            replies,
-            held_positions,
-            links,
-            ..
-        } = progress;
+        let IssueProgress { row, take_downs, replies, held_positions, links, .. } = progress;
 
         let find_mark = |part: i64| take_downs.get(&part).map(TakeDownMark::from);
         let to_reply =
@@ -165,14 +154,14 @@ impl From<IssueProgress> for PublicIssue {
             list: row.list_id.map(String::from),
             at: to_rfc3339(row.at),
             state: row.state,
-            withdrawn_at: withdrawn_at.map(to_rfc3339),
+            withdrawn_at: progress.withdrawn_at.map(to_rfc3339),
             summary: row.summary,
             summary_replaced: find_mark(0),
             party: row.party,
             due: row.due.to_string(),
-            first_due: first_due.map(|day| day.to_string()),
-            overdue: is_overdue,
-            past_first_due: is_past_first_due,
+            first_due: progress.first_due.map(|day| day.to_string()),
+            overdue: progress.is_overdue,
+            past_first_due: progress.is_past_first_due,
             replies: (1_i64..).zip(replies).map(to_reply).collect(),
             held_replies: Vec::new(),
             links: links
@@ -194,12 +183,7 @@ fn build_issue_page<T>(
     fetch_limit: i64,
     to_view: impl FnMut(IssueProgress) -> T,
 ) -> Result<Page<T>, Error> {
-    let issues_with_progress: Vec<IssueProgress> =
-        rows.into_iter().map(|row| issues::load_progress(ctx, row)).collect::<Result<_, _>>()?;
-    Ok(Page::new(
-        issues_with_progress,
-        fetch_limit,
-        |issue| [issue.row.number.to_string()],
-        to_view,
-    ))
+    let loaded = rows.into_iter().map(|row| issues::load_progress(ctx, row));
+    let key = |issue: &IssueProgress| [issue.row.number.to_string()];
+    Ok(Page::new(loaded.collect::<Result<_, _>>()?, fetch_limit, key, to_view))
 }

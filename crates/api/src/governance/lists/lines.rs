@@ -81,48 +81,32 @@ struct NewListLine {
 impl NewListLine {
     /// Returns the voter's key and the response.
     fn parse(self, now: Timestamp) -> Result<(String, NewLine), Error> {
-        let Self {
-            id,
-            voter,
-            way,
-            answers,
-            choices,
-            comment,
-            withdraw,
-            at,
-            signature,
-            scan,
-            agent,
-            ..
-        } = self;
-
-        let at = match at {
+        let at = match self.at {
             Some(at) => parse_time_field("at", &at)?,
             // Dated today, an old form would replace whatever the owner has answered since.
-            None if matches!(way, Way::Paper | Way::Mandate) => {
+            None if matches!(self.way, Way::Paper | Way::Mandate) => {
                 return Err(Refusal::Field { field: "at", reason: FieldError::Empty }.into());
             }
             None => now,
         };
-        let answers = parse_answers(answers, choices)?;
-        let statement =
-            Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
-        let evidence = Evidence { signature, scan, agent };
+        let statement = Response {
+            answers: parse_answers(self.answers, self.choices)?,
+            comment: self.comment.map(OwnerComment::from),
+            is_withdrawal: self.withdraw,
+        };
 
-        Ok((
-            voter,
-            NewLine {
-                id,
-                way,
-                at,
-                statement,
-                evidence,
-                entered_by: None,
-                corrects: None,
-                sender: None,
-                petition_note: None,
-            },
-        ))
+        let line = NewLine {
+            id: self.id,
+            way: self.way,
+            at,
+            statement,
+            evidence: Evidence { signature: self.signature, scan: self.scan, agent: self.agent },
+            entered_by: None,
+            corrects: None,
+            sender: None,
+            petition_note: None,
+        };
+        Ok((self.voter, line))
     }
 }
 
@@ -252,14 +236,8 @@ struct ListLine {
 
 impl From<LineDetails> for ListLine {
     fn from(LineDetails { line, voter_key, evidence, entered_by_name }: LineDetails) -> Self {
-        let RankedLine {
-            row,
-            content: LineContent { units, names, area, way, statement, .. },
-            status,
-            marks,
-            is_mistyped,
-            ..
-        } = line;
+        let RankedLine { row, content, status, marks, is_mistyped, .. } = line;
+        let LineContent { units, names, area, way, statement, .. } = content;
         let (answers, choices) = to_answer_fields(&statement.answers);
         let Evidence { signature, scan, agent } = evidence;
 

@@ -60,39 +60,18 @@ struct NewNamedList {
 
 impl NewNamedList {
     fn into_parts(self, default_convener: Convener) -> (Purpose, Content) {
-        let Self {
-            purpose,
-            title,
-            text,
-            scope,
-            annexes,
-            questions,
-            subject,
-            company_decision,
-            convener,
-            days,
-        } = self;
-
-        let scope = convert_all(scope);
-        let annexes = convert_all(annexes);
-        let questions = convert_all(questions);
-        let convener = convener.unwrap_or(default_convener);
-        let days = days.unwrap_or(DEFAULT_DAYS);
-
-        (
-            purpose,
-            Content {
-                title,
-                text,
-                scope,
-                annexes,
-                questions,
-                subject,
-                company_decision,
-                convener,
-                days,
-            },
-        )
+        let content = Content {
+            title: self.title,
+            text: self.text,
+            scope: convert_all(self.scope),
+            annexes: convert_all(self.annexes),
+            questions: convert_all(self.questions),
+            subject: self.subject,
+            company_decision: self.company_decision,
+            convener: self.convener.unwrap_or(default_convener),
+            days: self.days.unwrap_or(DEFAULT_DAYS),
+        };
+        (self.purpose, content)
     }
 }
 
