@@ -3,8 +3,6 @@
 use std::fmt::Display;
 use std::io;
 
-use crate::http::call::ReplyOrRefusal;
-use crate::render::print::Document;
 use actix_web::body::BoxBody;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, HttpResponseBuilder};
@@ -15,8 +13,10 @@ use yepiao_flows::ResultExt as _;
 use yepiao_flows::accounts::idempotency::Reply;
 
 use crate::Result;
+use crate::http::call::ReplyOrRefusal;
 use crate::http::headers::build_etag;
 use crate::http::stream::StreamingBody;
+use crate::render::print::Document;
 
 const PAGE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 

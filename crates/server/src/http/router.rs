@@ -145,7 +145,7 @@ impl Router {
         });
     }
 
-    /// Returns a document with the paths of the routes, and collects the schemas that they refer to.
+    /// Returns a document with the paths of the routes, and collects the schemas that they use.
     pub fn describe(&self, schemas: &mut Schemas) -> OpenApi {
         let mut document = document::base();
         for route in &self.routes {

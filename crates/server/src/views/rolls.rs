@@ -9,6 +9,7 @@ use yepiao_flows::voting::balloting::late_owners::Disclosure;
 use yepiao_macros::{convert, paged, query_params, response};
 
 use crate::Rfc3339;
+use crate::http::page::PageQuery;
 use crate::http::problem::Code;
 
 /// The size of the whole community according to an official document. Parking spaces are included

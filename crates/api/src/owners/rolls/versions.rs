@@ -178,7 +178,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "A page, newest first", Page<RollVersion>)]
 fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let (limit, before_number) = page.parse_numbered::<i64>(i64::MAX)?;
+        let (limit, before_number) = page.parse_numbered(i64::MAX)?;
 
         let mut records = Vec::new();
         for row in version::page(ctx, access, before_number, limit)? {

@@ -6,7 +6,7 @@ use utoipa::{PartialSchema, ToSchema};
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
 use yepiao_flows::voting::convening::nominations::FormInput;
-use yepiao_server::prelude::{request, response};
+use yepiao_server::prelude::{convert, request, response};
 use yepiao_server::views::rolls::Address;
 
 /// Year and month of birth.

@@ -13,7 +13,7 @@ use yepiao_flows::{Error, Permission, Refusal, ResultExt as _};
 use yepiao_server::http::paths::VoterPath;
 use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::http::reply;
-use yepiao_server::prelude::{path_params, request, response, route};
+use yepiao_server::prelude::{request, response, route};
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::shares::describe_own_shares;
 use yepiao_server::render::print::slips::{Header, SlipData, SlipDocument, SlipSize};
