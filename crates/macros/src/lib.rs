@@ -1,8 +1,8 @@
 //! The attributes that declare a route and its types. They apply the API's conventions, so that no
 //! handler has to repeat them.
 //!
-//! The attributes for types take only structs. In requests and parameters, they describe a typed
-//! ID such as `PollId` as a string. Inside an `Option` or a `Vec`, it still needs `value_type`.
+//! Except for `#[convert]`, the attributes for types take only structs. They describe a typed ID
+//! such as `PollId`, or a `Zeroizing<String>`, as a string. A `Vec` of them needs `value_type`.
 
 mod convert;
 mod route;
@@ -15,7 +15,7 @@ use syn::{Error, parse_macro_input};
 /// Declares a handler's method and path, as in `#[route(GET, "/api/v1/me")]`. The first paragraph
 /// of its doc comment is the operation's summary, and the rest is the description.
 ///
-/// These attributes can follow it:
+/// These attributes can follow it. The description of a response or header may be a constant.
 ///
 /// | Attribute | Meaning |
 /// |---|---|
@@ -51,7 +51,8 @@ pub fn response(schema: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// Each field is converted with `Into`, also inside an `Option` or a `Vec`. If it has another name
 /// in the other type, give that name with `#[maps_to(placed_at)]`. A response can also name a
-/// nested field, as in `#[maps_to(row.id)]`.
+/// nested field or a method, as in `#[maps_to(row.id)]` or `#[maps_to(state())]`. With
+/// `from = &Hold`, the fields are cloned. An enum's variants are matched by name.
 #[proc_macro_attribute]
 pub fn convert(conversion: TokenStream, item: TokenStream) -> TokenStream {
     let expanded = convert::expand(&parse_macro_input!(conversion), parse_macro_input!(item));

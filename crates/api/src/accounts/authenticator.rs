@@ -11,17 +11,17 @@ use yepiao_server::prelude::*;
 #[request]
 struct NewAuthenticator {
     /// The key that you gave the app: 160 random bits in upper-case Base32.
-    #[schema(value_type = String, min_length = 32, max_length = 32)]
+    #[schema(min_length = 32, max_length = 32)]
     key: Zeroizing<String>,
     /// The code that the app shows now.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     app_code: Zeroizing<String>,
     /// The account's password.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// The code from `POST /api/v1/me/codes`. Required if SMS codes are enabled.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
 }
 
@@ -37,10 +37,10 @@ struct AddedAuthenticator {
 #[request]
 struct AuthenticatorRemoval {
     /// The account's password.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// A code from the app, or a recovery code.
-    #[schema(value_type = String, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Zeroizing<String>,
 }
 
@@ -60,8 +60,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(201, "The recovery codes", AddedAuthenticator)]
 async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>) -> Answer {
     let login = begin_reauthentication(&call).await?;
-    let NewAuthenticator { key, app_code, password, code } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewAuthenticator { key, app_code, password, code } = call.read_body(&body)?;
 
     // Leave out the password, because a stored reply keeps only a fast hash of its request.
     let request = Bytes::copy_from_slice(key.as_bytes());
@@ -74,10 +73,9 @@ async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>
         let code = code.as_deref().map(String::as_str);
         let credentials = Credentials { attempt: &attempt, password_ok, code };
 
-        match authenticator::add(ctx, caller, &credentials, &key, &app_code)? {
-            Ok(recovery_codes) => reply::json(201, &AddedAuthenticator { recovery_codes }).map(Ok),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let added = authenticator::add(ctx, caller, &credentials, &key, &app_code)?;
+        let view = added.map(|recovery_codes| AddedAuthenticator { recovery_codes });
+        reply::json_or_refusal(201, view)
     })
     .await
 }
@@ -90,8 +88,7 @@ async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>
 #[responds(204, "Removed")]
 async fn remove_authenticator(call: StaffCall<Caller>, body: Body<AuthenticatorRemoval>) -> Answer {
     let login = begin_reauthentication(&call).await?;
-    let AuthenticatorRemoval { password, code } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let AuthenticatorRemoval { password, code } = call.read_body(&body)?;
     if let Some(stored_reply) = call.find_stored_reply(Bytes::new()).await? {
         return Ok(reply::send(stored_reply));
     }

@@ -19,7 +19,7 @@ struct CommunitiesQuery {
     #[param(max_length = 100)]
     q: Option<String>,
     /// Returns only the communities of the subdistrict office with this id.
-    #[param(value_type = Option<String>, max_length = 100)]
+    #[param(max_length = 100)]
     office: Option<OfficeId>,
 }
 
@@ -100,17 +100,12 @@ impl From<community::Community> for Community {
     }
 }
 
-fn community_reply(
-    status: u16,
-    row: community::Community,
-) -> Result<Reply, yepiao_server::http::handler_error::HandlerError> {
+fn community_reply(status: u16, row: community::Community) -> Result<Reply> {
     let version = row.version;
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
 
-fn created_reply(
-    row: community::Community,
-) -> Result<Reply, yepiao_server::http::handler_error::HandlerError> {
+fn created_reply(row: community::Community) -> Result<Reply> {
     let location = format!("/api/v1/communities/{}", row.id);
     Ok(reply::with_header(community_reply(201, row)?, "Location", location))
 }
@@ -139,9 +134,7 @@ fn list_communities(
     query: QueryParams<CommunitiesQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = query.page().parse()?;
 
         let search = CommunitySearch {
             words: query.q.as_deref(),

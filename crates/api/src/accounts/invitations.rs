@@ -11,7 +11,7 @@ use yepiao_store::accounts::invitation::Grant;
 #[request(as = NewAccount)]
 pub(crate) struct AcceptBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
     /// The login name: 3 to 40 letters, digits or the characters `. _ -`. It is case-insensitive.
     #[schema(min_length = 3, max_length = 40)]
@@ -20,9 +20,9 @@ pub(crate) struct AcceptBody {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// A mainland China mobile number. It is stored encrypted, and each access to it is logged.
-    #[schema(value_type = Option<String>, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Option<Zeroizing<String>>,
-    #[schema(value_type = String, format = Password, min_length = 10, max_length = 128)]
+    #[schema(format = Password, min_length = 10, max_length = 128)]
     password: Zeroizing<String>,
 }
 
@@ -37,9 +37,9 @@ pub(crate) struct CreatedAccount {
 #[request(as = Reset)]
 pub(crate) struct ResetBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
-    #[schema(value_type = String, format = Password, min_length = 10, max_length = 128)]
+    #[schema(format = Password, min_length = 10, max_length = 128)]
     password: Zeroizing<String>,
 }
 
@@ -47,7 +47,7 @@ pub(crate) struct ResetBody {
 #[request(as = InvitationSecret)]
 pub(crate) struct LinkBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
 }
 
@@ -101,8 +101,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(201, "The account", CreatedAccount)]
 async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
     call.check_attempt_limit()?;
-    let AcceptBody { secret, login, name, phone, password } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let AcceptBody { secret, login, name, phone, password } = call.read_body(&body)?;
     let password = std::sync::Arc::new(Password::new(password));
     let new_user = NewUser { login, name, phone };
 
@@ -121,9 +120,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
         })
         .await?;
 
-    let response = reply::json(201, &CreatedAccount { account: account.into() })
-        .map_err(|failure| call.problem(failure))?;
-    Ok(reply::send(response))
+    call.to_response(reply::json(201, &CreatedAccount { account: account.into() }))
 }
 
 /// Set a new password through a link.
@@ -134,7 +131,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
 #[responds(204, "Changed")]
 async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
-    let ResetBody { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
+    let ResetBody { secret, password } = call.read_body(&body)?;
     let password = std::sync::Arc::new(Password::new(password));
 
     let secret_copy = secret.clone();
@@ -159,7 +156,7 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
 #[responds(200, "The link", LinkDetails)]
 async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
-    let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
+    let LinkBody { secret } = call.read_body(&body)?;
     call.query_anonymous(move |ctx| {
         reply::json(200, &LinkDetails::from(join::get_details(ctx, &secret)?))
     })

@@ -5,25 +5,12 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::offices::{self, OfficeInput};
 use yepiao_flows::base::fields;
+use yepiao_server::http::paths::{AccountPath, InvitationPath};
 use yepiao_server::http::staff_sms;
 use yepiao_server::prelude::*;
 use yepiao_server::views::invitations::{Invitation, Link};
 use yepiao_server::views::offices::OfficeView;
 use yepiao_store::accounts::office::{Office, OfficeAccount};
-
-/// Path parameters of an office staff account.
-#[path_params]
-struct OfficeAccountPath {
-    /// The account's id.
-    account: AccountId,
-}
-
-/// Path parameters of an office's invitation.
-#[path_params]
-struct OfficeInvitationPath {
-    /// The invitation's id.
-    invitation: InvitationId,
-}
 
 /// A new subdistrict office or district.
 #[request]
@@ -34,7 +21,6 @@ struct NewOffice {
     #[schema(min_length = 1, max_length = 60, example = "湖滨街道")]
     name: String,
     /// The id of a subdistrict office's district.
-    #[schema(value_type = Option<String>)]
     district: Option<OfficeId>,
     /// The address where owners can visit the office, up to 200 characters. It is shown to petition
     /// initiators.
@@ -48,7 +34,6 @@ struct OfficeUpdate {
     name: String,
     /// The id of the district that a subdistrict office belongs to. If omitted, the office has no
     /// district.
-    #[schema(value_type = Option<String>)]
     district: Option<OfficeId>,
     /// The address, up to 200 characters. Omit it to keep the current address, or send an empty
     /// string to remove it.
@@ -120,8 +105,7 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 #[responds(200, "A page, oldest first", Page<OfficeView>)]
 fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = offices::page(ctx, caller, &after, limit)?;
         let page = Page::new(rows, limit, |row| [row.id.to_string()], |row| OfficeView::from(&row));
         reply::json(200, &page)
@@ -179,8 +163,7 @@ fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> Pen
 #[responds(200, "A page, ordered by account", Page<OfficeStaffMember>)]
 fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = offices::staff_page(ctx, access, &after, limit)?;
         let page = Page::new(rows, limit, |row| [row.id.to_string()], OfficeStaffMember::from);
         reply::json(200, &page)
@@ -194,7 +177,7 @@ fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>
 #[responds(204, "Removed")]
 fn remove_office_staff(
     call: StaffCall<OfficeAccess>,
-    path: PathParams<OfficeAccountPath>,
+    path: PathParams<AccountPath>,
 ) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         offices::remove_staff(ctx, access, &path.account)?;
@@ -209,7 +192,7 @@ fn remove_office_staff(
 #[responds(201, "The link", Link)]
 async fn create_office_reset_link(
     call: StaffCall<OfficeAccess>,
-    path: PathParams<OfficeAccountPath>,
+    path: PathParams<AccountPath>,
 ) -> Answer {
     let service = call.shared_service();
     let account = path.account.clone();
@@ -249,8 +232,7 @@ fn list_office_invitations(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let rows = invite::office_page(ctx, access, &after, limit)?;
         let page =
             Page::new(rows, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now));
@@ -265,7 +247,7 @@ fn list_office_invitations(
 #[responds(204, "Withdrawn")]
 fn withdraw_office_invitation(
     call: StaffCall<OfficeAccess>,
-    path: PathParams<OfficeInvitationPath>,
+    path: PathParams<InvitationPath>,
 ) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         invite::withdraw_from_office(ctx, access, &path.invitation)?;

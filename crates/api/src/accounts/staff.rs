@@ -4,6 +4,7 @@ use yepiao_flows::accounts::roles::{Permission, Role};
 use yepiao_flows::accounts::{invite, staff};
 use yepiao_flows::base::fields;
 use yepiao_flows::voting::balloting::team;
+use yepiao_server::http::paths::{AccountPath, InvitationPath};
 use yepiao_server::http::staff_sms;
 use yepiao_server::prelude::*;
 use yepiao_server::views::invitations::{Invitation, Link};
@@ -24,20 +25,6 @@ impl RolePath {
     fn role(&self) -> Result<Role, Error> {
         Role::parse(&self.role).ok_or(Error::NotFound)
     }
-}
-
-/// Path parameters of a staff member.
-#[path_params]
-struct AccountPath {
-    /// The account's id.
-    account: AccountId,
-}
-
-/// Path parameters of an invitation.
-#[path_params]
-struct InvitationPath {
-    /// The invitation's id.
-    invitation: InvitationId,
 }
 
 /// A staff member's account with one of their roles.
@@ -88,7 +75,6 @@ struct NewInvitation {
     name: Option<String>,
     /// A poll that is not counted yet, if the role is `canvasser`. Accepting the link then also
     /// appoints the canvasser for it, so only the chair may set this.
-    #[schema(value_type = Option<String>)]
     poll: Option<PollId>,
 }
 
@@ -140,8 +126,7 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 #[responds(200, "A page, ordered by account and role", Page<StaffMember>)]
 fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [account, role] = page.after_key()?;
+        let (limit, [account, role]) = page.parse()?;
         let records = staff::page(ctx, access, &account, &role, limit)?;
 
         let to_item = |row: StaffRow| StaffMember {
@@ -269,8 +254,7 @@ fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswe
 #[responds(200, "A page, oldest first", Page<Invitation>)]
 fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let records = invite::page(ctx, access, &after, limit)?;
         let page = Page::new(
             records,

@@ -27,12 +27,12 @@ struct NewProgramToken {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// The account's password.
-    #[schema(value_type = String, format = Password, max_length = 1024)]
+    #[schema(format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// A code from the account's authenticator app, if it has one. Otherwise, if SMS codes are
     /// enabled, the code from `POST /api/v1/me/codes`.
     #[serde(default)]
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     code: Option<Zeroizing<String>>,
     /// Whether to limit the token to the operations that accept read-only tokens. The default is
     /// false.
@@ -125,7 +125,7 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> Answer {
     let login = begin_reauthentication(&call).await?;
     let NewProgramToken { name, password, code, read_only, scopes, expires_at } =
-        body.read().map_err(|failure| call.problem(failure))?;
+        call.read_body(&body)?;
     let expires_at = expires_at
         .map(|time| parse_time_field("expires_at", &time))
         .transpose()
@@ -150,13 +150,9 @@ async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> A
         let code = code.as_deref().map(String::as_str);
         let credentials = Credentials { attempt: &attempt, password_ok, code };
 
-        match program_tokens::create(ctx, caller, &credentials, &input)? {
-            Ok((id, token)) => {
-                reply::json(201, &CreatedProgramToken { id: id.into(), token: token.to_string() })
-                    .map(Ok)
-            }
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let created = program_tokens::create(ctx, caller, &credentials, &input)?
+            .map(|(id, token)| CreatedProgramToken { id: id.into(), token: token.to_string() });
+        reply::json_or_refusal(201, created)
     })
     .await
 }
@@ -180,8 +176,7 @@ fn identify_request(input: &NewToken) -> Bytes {
 #[responds(200, "A page, oldest first", Page<ProgramToken>)]
 fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let [after] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [after]) = query.parse()?;
         page_reply(program_tokens::own_page(ctx, caller, &after, limit)?, limit)
     })
 }
@@ -192,8 +187,7 @@ fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pe
 #[responds(200, "A page, oldest first", Page<ProgramToken>)]
 fn list_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
-        let [after] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [after]) = query.parse()?;
         page_reply(program_tokens::page(ctx, caller, &after, limit)?, limit)
     })
 }

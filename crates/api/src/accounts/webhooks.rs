@@ -23,7 +23,7 @@ struct WebhookPath {
 struct NewWebhook {
     /// Where to post events. It must use HTTPS, unless its host is `localhost`, `127.0.0.1` or a
     /// container's name.
-    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    #[schema(min_length = 1, max_length = 2000)]
     url: Zeroizing<String>,
 }
 
@@ -112,8 +112,7 @@ fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
 #[responds(200, "A page, oldest first", Page<Webhook>)]
 fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let [after] = query.after_key()?;
-        let limit = query.fetch_limit()?;
+        let (limit, [after]) = query.parse()?;
 
         let fetched = webhooks::page(ctx, access, &after, limit)?;
         let key = |listed: &ListedWebhook| [listed.webhook.id.to_string()];

@@ -22,23 +22,17 @@ struct DataRetention {
 }
 
 /// A kind of personal data: why it is kept, who sees it, and until when.
+#[convert(from = &DataKind)]
 #[response]
 struct PersonalDataKind {
+    #[maps_to(description)]
     what: BilingualText,
+    #[maps_to(purpose)]
     why: BilingualText,
+    #[maps_to(audience)]
     who: BilingualText,
+    #[maps_to(until.descriptions())]
     until: BilingualText,
-}
-
-impl From<&DataKind> for PersonalDataKind {
-    fn from(kind: &DataKind) -> Self {
-        Self {
-            what: kind.description.into(),
-            why: kind.purpose.into(),
-            who: kind.audience.into(),
-            until: kind.until.descriptions().into(),
-        }
-    }
 }
 
 /// A scheduled erasure, either of one poll's personal data or of several items that have the same
@@ -77,7 +71,6 @@ impl From<ScheduledErasure> for UpcomingErasure {
 #[convert(from = Hold)]
 #[response]
 struct ErasureHold {
-    #[schema(value_type = String)]
     reason: Zeroizing<String>,
     #[maps_to(placed_at)]
     since: Rfc3339,
@@ -90,7 +83,7 @@ struct ErasureHold {
 #[request]
 struct NewErasureHold {
     /// A description of the lawsuit or complaint. Only staff can see it.
-    #[schema(value_type = String, min_length = 1, max_length = 500)]
+    #[schema(min_length = 1, max_length = 500)]
     reason: Zeroizing<String>,
 }
 

@@ -25,7 +25,7 @@ struct WorkQuery {
     #[param(max_length = 100)]
     q: Option<String>,
     /// Only the community with this id, and its rehearsal.
-    #[param(value_type = Option<String>, max_length = 100)]
+    #[param(max_length = 100)]
     community: Option<CommunityId>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
@@ -217,8 +217,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_work(call: StaffCall<Caller>, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
 
         let search = CommunitySearch {
             words: query.q.as_deref(),

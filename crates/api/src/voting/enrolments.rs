@@ -16,7 +16,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[request]
 struct LinkRequest {
     /// The registration's key.
-    #[schema(value_type = String, max_length = 300)]
+    #[schema(max_length = 300)]
     key: Zeroizing<String>,
 }
 
@@ -24,7 +24,6 @@ struct LinkRequest {
 #[response]
 struct DeliveredLink {
     unit: Address,
-    #[schema(value_type = String)]
     link: Zeroizing<String>,
 }
 
@@ -37,6 +36,7 @@ struct DeliveredLinks {
 /// The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
 /// has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
 /// waiting again if it moves to another phone.
+#[convert(from = queue::PublicCounts)]
 #[response]
 struct RegistrationCounts {
     approved: i64,
@@ -56,7 +56,7 @@ async fn deliver_links(
     path: PathParams<PublicPollPath>,
     body: Body<LinkRequest>,
 ) -> Answer {
-    let LinkRequest { key } = body.read().map_err(|failure| call.problem(failure))?;
+    let LinkRequest { key } = call.read_body(&body)?;
     let origin = call.service().web_origin().to_owned();
 
     let poll = path.poll.clone();
@@ -82,9 +82,7 @@ async fn deliver_links(
 fn count_registrations(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let queue::PublicCounts { approved, waiting, rejected } =
-            queue::count_for_poll(ctx, &poll)?;
-        let counts = RegistrationCounts { approved, waiting, rejected };
+        let counts = RegistrationCounts::from(queue::count_for_poll(ctx, &poll)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &counts)?))
     })
 }

@@ -7,7 +7,6 @@ use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::convening::shares::{self, ShareTable};
 use yepiao_flows::voting::results::approved_costs;
 use yepiao_flows::write_error;
-use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data::render_share_sheet;
 use yepiao_server::render::print::shares::build_workbook;
@@ -74,11 +73,7 @@ fn list_public_shares(
         let after = usize::try_from(after_number).unwrap_or(usize::MAX);
         let view = Shares::new(&table, unit.as_ref(), after, limit);
 
-        // Forbid indexing. The list is public for only a few weeks, and a search engine would keep
-        // it for longer.
-        let robots = "noindex, nofollow, noarchive".into();
-        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", robots);
-        Ok(reply::with_one_minute_cache(response))
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
 }
 
@@ -87,16 +82,9 @@ fn list_public_shares(
 /// For a draft poll, the shares are calculated from the latest version of the roll.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares")]
 #[responds(200, "A page, by building, stairwell and room", Shares)]
-fn list_shares(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    page: QueryParams<PageQuery>,
-) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let skip: usize = parse_cursor_key(&after, 0)?;
+fn list_shares(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
+        let (limit, skip) = page.parse_numbered::<usize>(0)?;
 
         let table = shares::find_table(ctx, &poll)?.ok_or(Refusal::NoShares)?;
         reply::json(200, &Shares::new(&table, None, skip, limit))
@@ -106,14 +94,9 @@ fn list_shares(
 /// Get the table of shares as a printable page.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/shares/sheet")]
 #[responds(200, "HTML", "text/html")]
-fn print_shares(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<FinalSumQuery>,
-) -> PendingAnswer {
+fn print_shares(call: StaffCall, query: QueryParams<FinalSumQuery>) -> PendingAnswer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, _, poll| {
         let table = load_table(ctx, &poll, &query)?;
         Ok(reply::page(&render_share_sheet(ctx, &service, &poll, &table)?.to_html()))
     })
@@ -126,13 +109,8 @@ fn print_shares(
     "A spreadsheet",
     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )]
-async fn export_shares(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<FinalSumQuery>,
-) -> Answer {
-    let pending = call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+async fn export_shares(call: StaffCall, query: QueryParams<FinalSumQuery>) -> Answer {
+    let pending = call.query_value_with_poll(move |ctx, _, poll| {
         let table = load_table(ctx, &poll, &query)?;
         Ok(build_workbook(&table).map_err(write_error)?)
     });

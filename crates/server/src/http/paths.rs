@@ -1,8 +1,9 @@
 //! Path parameters that many routes share.
 
 use yepiao_election::roll::UnitAddress;
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_macros::path_params;
-use yepiao_store::ids::{CommunityId, OfficeId, PollId};
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId, PollId};
 
 use crate::state::urls::percent_encode;
 
@@ -36,6 +37,27 @@ pub struct PublicPollPath {
     pub poll: PollId,
 }
 
+/// Path parameters of a staff account.
+#[path_params]
+pub struct AccountPath {
+    /// The account's id.
+    pub account: AccountId,
+}
+
+/// Path parameters of an invitation.
+#[path_params]
+pub struct InvitationPath {
+    /// The invitation's id.
+    pub invitation: InvitationId,
+}
+
+/// Path parameters of a voter in a poll.
+#[path_params]
+pub struct VoterPath {
+    /// The voter's number on the roll.
+    pub number: i64,
+}
+
 /// Path parameters of a flat.
 #[path_params]
 pub struct FlatPath {
@@ -60,6 +82,11 @@ impl FlatPath {
             room: read(&self.room),
         }
     }
+}
+
+/// The path at which staff can read a poll.
+pub fn build_poll_link(poll: &Poll) -> String {
+    format!("/api/v1/communities/{}/polls/{}", poll.row.community_id, poll.row.id)
 }
 
 /// The path at which a flat can be read, saved and removed.

@@ -8,12 +8,15 @@ use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, HttpResponseBuilder};
 use serde::Serialize;
 use yepiao_crypto::hash::Digest;
+use yepiao_flows::Refusal;
 use yepiao_flows::ResultExt as _;
 use yepiao_flows::accounts::idempotency::Reply;
 
 use crate::Result;
+use crate::http::call::ReplyOrRefusal;
 use crate::http::headers::build_etag;
 use crate::http::stream::StreamingBody;
+use crate::render::print::Document;
 
 const PAGE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 
@@ -23,6 +26,17 @@ fn new(status: u16, body: String) -> Reply {
 
 pub fn json(status: u16, body: &impl Serialize) -> Result<Reply> {
     Ok(new(status, serde_json::to_string(body).or_corrupt("a reply")?))
+}
+
+/// Like [`json`], for a flow whose refusal is committed.
+pub fn json_or_refusal(
+    status: u16,
+    outcome: Result<impl Serialize, Refusal>,
+) -> Result<ReplyOrRefusal> {
+    match outcome {
+        Ok(body) => json(status, &body).map(Ok),
+        Err(refusal) => Ok(Err(refusal)),
+    }
 }
 
 /// A reply with a text as its body.
@@ -40,13 +54,19 @@ pub fn page_with_photos(html: String) -> Reply {
     with_html_headers(new(200, html), format!("{PAGE_POLICY}; img-src 'self'"))
 }
 
+/// A public printout with its own policy. It is for the residents, not for search engines.
+pub fn public_page(document: &Document) -> Reply {
+    let (html, policy) = document.to_html_with_policy();
+    with_header(with_html_headers(raw(html), policy), "X-Robots-Tag", "noindex".into())
+}
+
 /// Adds the headers for an HTML page that may not load any other resources.
 pub fn with_page_headers(reply: Reply) -> Reply {
     with_html_headers(reply, PAGE_POLICY.into())
 }
 
 /// Adds the headers for an HTML page that has a policy of its own.
-pub fn with_html_headers(reply: Reply, policy: String) -> Reply {
+fn with_html_headers(reply: Reply, policy: String) -> Reply {
     let reply = with_header(reply, "Content-Type", "text/html; charset=utf-8".into());
     with_header(reply, "Content-Security-Policy", policy)
 }
@@ -59,6 +79,12 @@ pub fn no_content() -> Reply {
 pub fn with_header(mut reply: Reply, name: &str, value: String) -> Reply {
     reply.headers.push((name.to_owned(), value));
     reply
+}
+
+/// Forbids indexing. Lists of owners are public for a limited time, and a search engine would keep
+/// them for longer.
+pub fn without_indexing(reply: Reply) -> Reply {
+    with_header(reply, "X-Robots-Tag", "noindex, nofollow, noarchive".into())
 }
 
 /// Adds the object's version as ETag.

@@ -4,7 +4,7 @@ use yepiao_flows::governance::issues::approval::HeldReplies;
 use yepiao_flows::governance::issues::own::OwnIssue;
 use yepiao_flows::owners::raisers::Addition;
 use yepiao_flows::voting::results::own_objections::OwnObjection;
-use yepiao_macros::{request, response};
+use yepiao_macros::{convert, request, response};
 use yepiao_store::governance::issue::{IssueState, Party};
 use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
@@ -24,7 +24,6 @@ pub struct OwnIssueView {
     /// The staff's summary. Missing until they accept the issue.
     summary: Option<String>,
     /// The owner's original text, including any follow-up comments.
-    #[schema(value_type = String)]
     text: Zeroizing<String>,
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
@@ -101,7 +100,6 @@ pub struct OwnObjectionView {
     at: Rfc3339,
     withdrawn: bool,
     /// The owner's original text, including any follow-up comments.
-    #[schema(value_type = String)]
     text: Zeroizing<String>,
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
@@ -128,21 +126,16 @@ impl From<OwnObjection> for OwnObjectionView {
 }
 
 /// A follow-up comment on your own issue or objection, or the withdrawal of an objection.
+#[convert(into = Addition)]
 #[request]
 pub struct NewAddition {
     /// The comment, which is appended to the original text with today's date and is not published.
     /// Optional for a withdrawal.
     #[serde(default)]
-    #[schema(value_type = String, max_length = 2000)]
+    #[schema(max_length = 2000)]
     text: Zeroizing<String>,
     /// Whether to withdraw the objection. This cannot be undone. It requires an owner token
     /// obtained with a verification code, so a remembered sign-in is not enough.
     #[serde(default)]
     withdraws: bool,
-}
-
-impl From<NewAddition> for Addition {
-    fn from(NewAddition { text, withdraws }: NewAddition) -> Self {
-        Self { text, withdraws }
-    }
 }

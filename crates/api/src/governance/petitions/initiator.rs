@@ -32,19 +32,19 @@ struct SignaturePath {
 /// The phone number that was used to open a petition.
 #[request]
 struct InitiatorPhone {
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Zeroizing<String>,
 }
 
 /// The initiator's phone number, with the SMS code that it received.
 #[request]
 struct InitiatorProof {
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Zeroizing<String>,
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
     /// Revokes all earlier passes and cookies for this number, for example after losing a phone.
     sign_out_others: Option<bool>,
@@ -69,7 +69,7 @@ struct OwnPetitions {
 struct CollectedSignature {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// Only if the community has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
@@ -273,10 +273,8 @@ async fn enter_signature(
 
         let claimant =
             Claimant { identity: ClaimedIdentity { unit: unit.into(), name }, phone: None, area };
-        match initiator::enter_signature(ctx, &mut petition, &claimant, signature)? {
-            Ok(is_new) => Ok(Ok(reply::json(200, &SignatureEntryResult { is_new })?)),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let entered = initiator::enter_signature(ctx, &mut petition, &claimant, signature)?;
+        reply::json_or_refusal(200, entered.map(|is_new| SignatureEntryResult { is_new }))
     })
     .await
 }

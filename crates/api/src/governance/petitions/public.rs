@@ -34,11 +34,10 @@ use crate::governance::petitions::views::{
 struct Petitioner {
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    #[schema(min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
     /// Only if the community has no roll: the mobile number that receives the code. Otherwise it is
     /// ignored.
-    #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
     /// Only if the community has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
@@ -54,10 +53,10 @@ impl From<Petitioner> for Claimant {
 #[request]
 struct PetitionerProof {
     owner: Petitioner,
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
 }
 
@@ -85,11 +84,11 @@ struct PetitionRequest {
     owner: Petitioner,
     /// Omit this and `code` if you send the pass from a fresh in-person check.
     #[serde(default)]
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
     #[serde(default)]
-    #[schema(value_type = String, max_length = 20)]
+    #[schema(max_length = 20)]
     code: Zeroizing<String>,
 }
 
@@ -316,12 +315,7 @@ fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAns
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
-        let (html, policy) = render_form(ctx, &service, &petition)?.to_html_with_policy();
-        Ok(reply::with_header(
-            reply::with_html_headers(reply::raw(html), policy),
-            "X-Robots-Tag",
-            "noindex".into(),
-        ))
+        Ok(reply::public_page(&render_form(ctx, &service, &petition)?))
     })
 }
 
@@ -362,10 +356,8 @@ async fn create_signer_pass(
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionerProof { owner, challenge, code } = body.read()?;
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
-        match signing::issue_pass(ctx, &petition, &owner.into(), &challenge, &code)? {
-            Ok((secret, until)) => Ok(Ok(reply::json(201, &PetitionPass::new(secret, until))?)),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        let issued = signing::issue_pass(ctx, &petition, &owner.into(), &challenge, &code)?;
+        reply::json_or_refusal(201, issued.map(|(secret, until)| PetitionPass::new(secret, until)))
     })
     .await
 }

@@ -18,6 +18,7 @@ use yepiao_flows::governance::terms::{self, CommitteePollRequest, NewMember, Sub
 use yepiao_flows::voting::convening::polls::VotingMethod;
 use yepiao_flows::{Context, Error, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::paths::build_poll_link;
 use yepiao_server::http::reply;
 use yepiao_server::prelude::{convert, path_params, request, response, route};
 use yepiao_server::views::agenda::{Annex, convert_all};
@@ -27,13 +28,13 @@ use yepiao_server::{
     Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Rfc3339,
     Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
-use yepiao_store::ids::{AccountId, CommunityId, TermId};
+use yepiao_store::ids::{AccountId, TermId};
+
+const AWAITS_APPROVAL: &str = "The unchanged term, because the change needs a second approver";
 
 /// Path parameters of a term.
 #[path_params]
 struct TermPath {
-    /// The community's id.
-    community: CommunityId,
     /// The term's id.
     term: TermId,
 }
@@ -110,7 +111,6 @@ struct TermMemberUpdate {
     unit: Option<Unit>,
     /// The id of the person's account, which must already have the role `chair` or `member`. If
     /// omitted, the linked account stays the same.
-    #[schema(value_type = Option<String>)]
     account: Option<AccountId>,
 }
 
@@ -230,8 +230,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[responds(200, "A page, newest first", Page<Term>)]
 fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [before] = page.after_key()?;
+        let (limit, [before]) = page.parse()?;
 
         let current_number =
             committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
@@ -261,12 +260,7 @@ fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 /// may need a second approver (see `…/term-proposals`).
 #[route(POST, "/api/v1/communities/{community}/terms")]
 #[responds(201, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
@@ -292,12 +286,7 @@ fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
 #[route(PUT, "/api/v1/communities/{community}/terms/{term}")]
 #[header("If-Match", "The term's latest ETag")]
 #[responds(200, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn update_term(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -326,12 +315,7 @@ fn update_term(
 /// Add the winner of a by-election that was held outside this service.
 #[route(POST, "/api/v1/communities/{community}/terms/{term}/members")]
 #[responds(201, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn add_member(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -353,12 +337,7 @@ fn add_member(
 #[route(PUT, "/api/v1/communities/{community}/terms/{term}/members/{member}")]
 #[header("If-Match", "The term's latest ETag")]
 #[responds(200, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn update_member(
     call: StaffCall,
     path: PathParams<MemberPath>,
@@ -392,12 +371,7 @@ fn update_member(
 /// member immediately.
 #[route(POST, "/api/v1/communities/{community}/terms/{term}/events")]
 #[responds(201, "The term", Term, headers("ETag"))]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn record_event(
     call: StaffCall,
     path: PathParams<TermPath>,
@@ -418,12 +392,7 @@ fn record_event(
 /// undone.
 #[route(DELETE, "/api/v1/communities/{community}/terms/{term}/events/{event}")]
 #[responds(204, "Undone")]
-#[responds(
-    202,
-    "The unchanged term, because the change needs a second approver",
-    Term,
-    headers("ETag")
-)]
+#[responds(202, AWAITS_APPROVAL, Term, headers("ETag"))]
 fn withdraw_event(call: StaffCall, path: PathParams<EventPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
@@ -487,7 +456,6 @@ fn begin_poll(
         };
 
         let poll = terms::create_poll_draft(ctx, access, &stored_term, poll_request, method)?;
-        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
-        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", build_poll_link(&poll)))
     })
 }

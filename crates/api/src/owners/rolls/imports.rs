@@ -195,7 +195,6 @@ struct CompleteImportBody {
     /// The id of the newest roll version. It is required if the roll changed after the upload. By
     /// sending it, the caller confirms that the changes made since the import's `base` version may
     /// be overwritten.
-    #[schema(value_type = Option<String>)]
     over: Option<RollId>,
     /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
     /// only part of the community.
@@ -401,8 +400,7 @@ pub(super) async fn load_draft(call: &StaffCall, id: ImportId) -> Result<ImportD
 #[responds(200, "A page, oldest first", Page<ImportListItem>)]
 fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let records = import::page(ctx, access, &after, limit)?;
 
         let page = Page::new(records, limit, |row| [row.id.to_string()], ImportListItem::from);

@@ -110,7 +110,6 @@ struct TourStatus<'s> {
 #[request]
 struct DemoOwner {
     unit: Unit,
-    #[schema(value_type = String)]
     name: Zeroizing<String>,
 }
 
@@ -148,7 +147,7 @@ fn list_people(call: Call) -> PendingAnswer {
 }
 
 async fn create_session(call: Call, body: Body<DemoSignIn>) -> Answer {
-    let DemoSignIn { login } = body.read().map_err(|failure| call.problem(failure))?;
+    let DemoSignIn { login } = call.read_body(&body)?;
 
     // Sign existing accounts in without waiting for startup, because the demo uses them to create
     // the other accounts.

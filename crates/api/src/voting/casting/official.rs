@@ -17,7 +17,6 @@ pub(super) fn routes(router: &mut Router) {
 #[response(as = RealNameLink)]
 struct IdentityLinkView {
     /// The external service's URL, which the voter opens.
-    #[schema(value_type = String)]
     address: Zeroizing<String>,
     /// When the reference in the URL expires.
     expires_at: Rfc3339,
@@ -30,10 +29,10 @@ struct IdentityReport {
     #[schema(max_length = 64)]
     reference: String,
     /// Name as on the identity document.
-    #[schema(value_type = String, max_length = 200)]
+    #[schema(max_length = 200)]
     name: Zeroizing<String>,
     /// The last four characters of the ID number.
-    #[schema(value_type = String, max_length = 16)]
+    #[schema(max_length = 16)]
     last_four: Zeroizing<String>,
 }
 
@@ -49,7 +48,7 @@ async fn refer_to_service(
     path: PathParams<PublicPollPath>,
     body: Body<SessionBody>,
 ) -> Answer {
-    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let SessionBody { session } = call.read_body(&body)?;
     // A poll that is unknown or not open is reported first.
     call.casting_poll(&path.poll).await?;
     if !call.service().identity_service().is_configured() {
@@ -90,8 +89,7 @@ async fn report_person(call: Call, body: Body<IdentityReport>) -> Answer {
         return Err(call.problem(Code::BadSignature.into()));
     }
 
-    let IdentityReport { reference, name, last_four } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let IdentityReport { reference, name, last_four } = call.read_body(&body)?;
 
     // The signature has already proved who is calling.
     let key = reference.clone();

@@ -1,7 +1,6 @@
 //! Reminders by SMS (催票).
 
 use yepiao_flows::voting::balloting::casting::reminders;
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 
 use crate::voting::casting::sessions::SessionBody;
@@ -22,18 +21,14 @@ struct NewStairReminder {
 }
 
 /// A reminder for the voters of one stairwell (单元).
+#[convert(from = reminders::StairReminder)]
 #[response]
 struct StairReminder {
     building: String,
     stair: String,
     /// When the messages are sent.
+    #[maps_to(sent_at)]
     at: Rfc3339,
-}
-
-impl From<reminders::StairReminder> for StairReminder {
-    fn from(row: reminders::StairReminder) -> Self {
-        Self { building: row.building, stair: row.stair, at: to_rfc3339(row.sent_at) }
-    }
 }
 
 /// A summary of a poll's reminders.
@@ -64,7 +59,7 @@ async fn request_reminder(
     path: PathParams<PublicPollPath>,
     body: Body<SessionBody>,
 ) -> Answer {
-    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let SessionBody { session } = call.read_body(&body)?;
     let poll = call.casting_poll(&path.poll).await?;
     let send_at = call
         .write_anonymous_value(move |ctx| Ok(reminders::request_reminder(ctx, &poll, &session)?))
@@ -78,13 +73,8 @@ async fn request_reminder(
 /// between 21:00 and 08:00. The response does not reveal the recipients.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/reminders")]
 #[responds(202, "Queued", StairReminder)]
-fn remind_stair(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewStairReminder>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn remind_stair(call: StaffCall, body: Body<NewStairReminder>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewStairReminder { building, stair } = body.read()?;
         let reminder = reminders::remind_stair(ctx, access, &poll, building, stair)?;
         reply::json(202, &StairReminder::from(reminder))
@@ -94,9 +84,8 @@ fn remind_stair(
 /// List the reminders sent to whole stairwells, and count the reminders that voters requested.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/reminders")]
 #[responds(200, "The reminders", ReminderSummary)]
-fn list_reminders(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn list_reminders(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let (requested, stairs) = reminders::reminder_summary(ctx, access, &poll)?;
         let stairs = stairs.into_iter().map(StairReminder::from).collect();
         reply::json(200, &ReminderSummary { requested, stairs })

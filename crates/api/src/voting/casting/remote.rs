@@ -24,38 +24,38 @@ fn identify_by(serial: Zeroizing<String>) -> impl Fn(&mut Context<'_>) -> Result
 #[request]
 struct SentSlip {
     /// The serial in the message. Spaces, hyphens and lower case are accepted.
-    #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
+    #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: Zeroizing<String>,
 }
 
 /// The information that proves the voter's identity.
 #[request(as = ReleaseAsked)]
 struct CredentialRequest {
-    #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
+    #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: Zeroizing<String>,
     /// The `challenge` returned when the code was sent.
     #[schema(max_length = 64)]
     challenge: String,
     /// The code from the SMS.
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     code: Zeroizing<String>,
     /// The last four characters of the voter's ID number.
-    #[schema(value_type = String, max_length = 16)]
+    #[schema(max_length = 16)]
     last_four: Zeroizing<String>,
 }
 
 /// The credential that is given to a verified voter. Only the voter's page may use it.
+#[convert(from = remote::ReleasedCredential)]
 #[response(as = Released)]
 struct CredentialResponse {
     /// The poll's id.
     poll: String,
     /// The secret credential. In the link on a printed slip, this is the text between `#` and the
     /// serial.
-    #[schema(value_type = String)]
     credential: Zeroizing<String>,
     /// A single-use secret that proves the code was entered. If the page sends it back when
     /// starting a session within ten minutes, no second code is needed.
-    #[schema(value_type = String)]
+    #[maps_to(release_token)]
     release: Zeroizing<String>,
 }
 
@@ -69,7 +69,7 @@ struct CredentialResponse {
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
-    let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
+    let SentSlip { serial } = call.read_body(&body)?;
     let sent = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
         Ok(remote::send_code(ctx, &serial)?)
     });
@@ -86,16 +86,13 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
 #[responds(200, "Released", CredentialResponse)]
 async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let CredentialRequest { serial, challenge, code, last_four } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let CredentialRequest { serial, challenge, code, last_four } = call.read_body(&body)?;
 
     let result = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
         let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };
         Ok(remote::release(ctx, &serial, &entry)?)
     });
-    let remote::ReleasedCredential { poll, credential, release_token: release } =
-        result.await?.map_err(|refusal| call.problem(refusal.into()))?;
+    let released = result.await?.map_err(|refusal| call.problem(refusal.into()))?;
 
-    let body = CredentialResponse { poll: poll.into(), credential, release };
-    call.to_response(reply::json(200, &body))
+    call.to_response(reply::json(200, &CredentialResponse::from(released)))
 }

@@ -3,15 +3,12 @@
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::balloting::casting::callbacks::{self, Callback};
 use yepiao_flows::voting::balloting::casting::requests::{self, RequestKind, Way};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::LiveMethod;
 
 /// Path parameters of a voter's request.
 #[path_params]
 struct VoterRequestPath {
-    /// The poll's id.
-    poll: PollId,
     /// The request's id.
     request: VoterRequestId,
 }
@@ -32,6 +29,7 @@ struct NewVoterRequest {
 }
 
 /// The phone numbers that were left with a request.
+#[convert(from = callbacks::Contacts)]
 #[response]
 struct RequestCallbacks {
     /// Oldest first.
@@ -42,28 +40,21 @@ struct RequestCallbacks {
 }
 
 /// A number to call back. Anybody can leave one, so check who answers.
+#[convert(from = Callback)]
 #[response]
 struct RequestCallback {
     way: Way,
-    #[schema(value_type = String)]
     phone: Zeroizing<String>,
     /// Where the caller wants the paper ballot posted.
-    #[schema(value_type = Option<String>)]
     address: Option<Zeroizing<String>>,
     is_address_approved: bool,
-}
-
-impl From<Callback> for RequestCallback {
-    fn from(Callback { way, phone, address, is_address_approved }: Callback) -> Self {
-        Self { way, phone, address, is_address_approved }
-    }
 }
 
 /// An address that the owner has confirmed.
 #[request]
 struct AddressApproval {
     /// The address, exactly as the request has it.
-    #[schema(value_type = String, max_length = 200)]
+    #[schema(max_length = 200)]
     address: Zeroizing<String>,
     method: LiveMethod,
 }
@@ -89,8 +80,7 @@ async fn request_by_address(
     body: Body<NewVoterRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let NewVoterRequest { building, stair, room, wants: kind } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewVoterRequest { building, stair, room, wants: kind } = call.read_body(&body)?;
     let unit = UnitAddress { building, stair, room };
     call.write_anonymous_value(move |ctx| {
         Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)
@@ -113,9 +103,7 @@ fn approve_address(
     path: PathParams<VoterRequestPath>,
     body: Body<AddressApproval>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let AddressApproval { address, method } = body.read()?;
         callbacks::approve_address(ctx, access, &poll, &path.request, &address, method.into())?;
         Ok(reply::no_content())
@@ -128,15 +116,9 @@ fn approve_address(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look")]
 #[responds(200, "The numbers", RequestCallbacks)]
 async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
-    let response = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+    let response = call.write_value_with_poll(move |ctx, access, poll| {
         let contacts = callbacks::load_and_log_access(ctx, access, &poll, &path.request)?;
-        let view = RequestCallbacks {
-            callbacks: contacts.callbacks.into_iter().map(RequestCallback::from).collect(),
-            numbers_to_call: contacts.numbers_to_call,
-        };
-        reply::json(200, &view)
+        reply::json(200, &RequestCallbacks::from(contacts))
     });
     Ok(reply::send(response.await?))
 }
@@ -148,8 +130,7 @@ async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> 
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done")]
 #[responds(204, "Done")]
 fn finish_request(call: StaffCall, path: PathParams<VoterRequestPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         requests::mark_done(ctx, access, &poll, &path.request)?;
         Ok(reply::no_content())
     })

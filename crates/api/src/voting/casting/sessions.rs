@@ -32,6 +32,7 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// A nonce for one proof of possession.
+#[convert(from = casting::Challenge)]
 #[response]
 struct Challenge {
     /// 32 bytes in hexadecimal.
@@ -69,7 +70,7 @@ struct NewSession {
     proof: PossessionProof,
     /// The `release` value that was returned with the credential of a slip sent by SMS. With it,
     /// the voter counts as identified and can get a token immediately.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     release: Option<Zeroizing<String>>,
 }
 
@@ -137,6 +138,7 @@ struct SlipVoter {
 }
 
 /// A voter's currently valid ballot.
+#[convert(from = session::CurrentBallot)]
 #[response]
 struct CurrentBallot {
     on_paper: bool,
@@ -148,7 +150,7 @@ struct CurrentBallot {
 /// Identifies a voting session.
 #[request(as = CastSessionId)]
 pub(super) struct SessionBody {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     pub(super) session: Zeroizing<String>,
 }
 
@@ -189,7 +191,7 @@ impl CodeSent {
 /// The second factor.
 #[request]
 struct SecondFactor {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     session: Zeroizing<String>,
     /// The kind of second factor: `sms` for a code that was sent, `digits` for the last four
     /// characters of the ID number.
@@ -200,14 +202,14 @@ struct SecondFactor {
     #[schema(max_length = 64)]
     challenge: String,
     /// The code or characters that the voter typed.
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     typed: Zeroizing<String>,
 }
 
 /// A voting session, with the proofs that staff have approved this phone.
 #[request]
 struct CheckedPasses {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     session: Zeroizing<String>,
     /// The keys of registrations, or secrets from `GET …/owner/resume`. At most eight are read.
     #[schema(value_type = Vec<String>, max_items = 4)]
@@ -225,7 +227,7 @@ enum Level {
 /// A new proof of possession for a session whose voter was identified.
 #[request]
 struct Renewal {
-    #[schema(value_type = String, max_length = 64)]
+    #[schema(max_length = 64)]
     session: Zeroizing<String>,
     #[schema(max_length = 64)]
     credential: String,
@@ -330,9 +332,7 @@ fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer 
 async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.look_up(move |ctx| {
-        let casting::Challenge { nonce, expires_at } =
-            casting::create_challenge(ctx, poll.poll_id());
-        reply::json(201, &Challenge { nonce, expires_at: to_rfc3339(expires_at) })
+        reply::json(201, &Challenge::from(casting::create_challenge(ctx, poll.poll_id())))
     })
     .await
 }
@@ -349,8 +349,7 @@ async fn begin_session(
     path: PathParams<PublicPollPath>,
     body: Body<NewSession>,
 ) -> Answer {
-    let NewSession { credential, serial, nonce, proof, release } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let NewSession { credential, serial, nonce, proof, release } = call.read_body(&body)?;
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
 
@@ -383,11 +382,7 @@ async fn begin_session(
             other_units: started.other_units.iter().map(ToString::to_string).collect(),
             other_addresses: started.other_units.into_iter().map(Address::from).collect(),
         },
-        counts: started.current_ballot.map(|ballot| CurrentBallot {
-            on_paper: ballot.on_paper,
-            at: to_rfc3339(ballot.at),
-            tracker: ballot.tracker,
-        }),
+        counts: started.current_ballot.map(CurrentBallot::from),
         paper_requested: started.paper_requested,
         tracker: started.last_ballot_digest.map(Digest::to_base64),
         ballot_notes: started.ballot_notes.into_iter().map(BilingualText::from).collect(),
@@ -406,7 +401,7 @@ async fn send_code(
     path: PathParams<PublicPollPath>,
     body: Body<SessionBody>,
 ) -> Answer {
-    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let SessionBody { session } = call.read_body(&body)?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
     let sent = write_in_session(&call, &path.poll, session, |ctx, poll, session| {
         Ok(factor::send_code(ctx, poll, session)?)
@@ -427,8 +422,7 @@ async fn confirm_code(
     path: PathParams<PublicPollPath>,
     body: Body<SecondFactor>,
 ) -> Answer {
-    let SecondFactor { session, level, challenge, typed: input } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let SecondFactor { session, level, challenge, typed: input } = call.read_body(&body)?;
 
     let voter = write_in_session(&call, &path.poll, session, move |ctx, poll, session| {
         Ok(match level {
@@ -451,7 +445,7 @@ async fn use_check(
     path: PathParams<PublicPollPath>,
     body: Body<CheckedPasses>,
 ) -> Answer {
-    let CheckedPasses { session, passes } = body.read().map_err(|failure| call.problem(failure))?;
+    let CheckedPasses { session, passes } = call.read_body(&body)?;
     let voter = write_in_session(&call, &path.poll, session, move |ctx, poll, session| {
         Ok(advance_check::identify_voter(ctx, poll, session, &passes)?)
     });
@@ -466,8 +460,7 @@ async fn use_check(
 #[operation_id = "renew"]
 #[responds(200, "Renewed", CastToken)]
 async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Renewal>) -> Answer {
-    let Renewal { session, credential, nonce, proof } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let Renewal { session, credential, nonce, proof } = call.read_body(&body)?;
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
 

@@ -13,6 +13,7 @@ use yepiao_flows::voting::balloting::doors::ticks::TickStage;
 use yepiao_flows::voting::balloting::doors::{flats, photos};
 use yepiao_flows::voting::balloting::opening::deliveries::{self, DeliveryMethod, Filter};
 use yepiao_flows::voting::convening::polls;
+use yepiao_server::http::paths::VoterPath;
 use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
@@ -180,7 +181,7 @@ struct NewDeliveries {
     voters: Vec<i64>,
     how: DeliveryMethod,
     /// The account that delivered the slips. Defaults to the caller.
-    #[schema(value_type = Option<String>, max_length = 64)]
+    #[schema(max_length = 64)]
     by: Option<AccountId>,
 }
 
@@ -189,15 +190,6 @@ struct NewDeliveries {
 struct RecordedDeliveries {
     /// The ids with which each can be taken back.
     deliveries: Vec<String>,
-}
-
-/// Path parameters of a home.
-#[path_params]
-struct HomePath {
-    /// The poll's id.
-    poll: PollId,
-    /// The voter's number on the roll.
-    number: i64,
 }
 
 /// The numbers that came with the roll. There may be none.
@@ -245,9 +237,8 @@ fn list_homes(
 /// Canvassers get only their own buildings.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/homes/summary")]
 #[responds(200, "The counts", HomesSummary)]
-fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn summarise_homes(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let summary = HomeReader::new(ctx, access, &poll)?.summarise(ctx)?;
         let shared_flats = flats::list_shared(ctx, access, &poll)?;
 
@@ -286,14 +277,8 @@ fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 /// delivered the slips can approve these owners afterwards.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/deliveries")]
 #[responds(201, "Recorded", RecordedDeliveries)]
-fn deliver_to_homes(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewDeliveries>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn deliver_to_homes(call: StaffCall, body: Body<NewDeliveries>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewDeliveries { voters, how, by } = body.read()?;
         let rows = deliveries::record_for_voters(ctx, access, &poll, &voters, how, by)?;
         let deliveries = rows.into_iter().map(|row| row.id.into()).collect();
@@ -306,9 +291,8 @@ fn deliver_to_homes(
 /// The access is recorded in the audit log.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call")]
 #[responds(200, "The numbers", NumbersToCall)]
-async fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> Answer {
-    let response = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+async fn look_up_numbers(call: StaffCall, path: PathParams<VoterPath>) -> Answer {
+    let response = call.write_value_with_poll(move |ctx, access, poll| {
         let phones = homes::look_up_numbers(ctx, access, &poll, path.number)?;
         reply::json(200, &NumbersToCall { phones })
     });

@@ -8,9 +8,9 @@ use std::collections::HashSet;
 
 use yepiao_assembly::filing::holds;
 use yepiao_flows::FieldError;
+use yepiao_flows::voting::convening::chronology;
 use yepiao_flows::voting::convening::documents::{list_all, list_folders_of};
 use yepiao_flows::voting::convening::memos::Memo;
-use yepiao_flows::voting::convening::{chronology, polls};
 use yepiao_flows::voting::guidance::filing_steps;
 use yepiao_flows::voting::reports::filing::{
     self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions,
@@ -46,8 +46,6 @@ pub(crate) fn routes(router: &mut Router) {
 /// Path parameters of a recorded contact with the filing office.
 #[path_params]
 struct OfficeContactPath {
-    /// The poll's id.
-    poll: PollId,
     /// The id of the recorded contact with the filing office.
     dealing: MemoId,
 }
@@ -92,6 +90,8 @@ struct FilingItem {
 }
 
 /// The parts of the minutes that the service cannot fill in itself.
+#[convert(into = filing::Minutes)]
+#[convert(from = filing::Minutes)]
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct Minutes {
@@ -182,9 +182,8 @@ impl OfficeContactView {
 /// Only the preparatory group and supervisors may do this.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/filing")]
 #[responds(200, "The filing", Filing)]
-fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_filing(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| {
         let revisions = Revisions::load(ctx, &poll)?;
 
         let mut checklist = Vec::new();
@@ -222,7 +221,7 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
             lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
 
-        let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
+        let minutes = filing::read_minutes(ctx, &poll)?.into();
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
         let later = chronology::list_added_after_filing(ctx, &poll)?;
@@ -230,7 +229,6 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
             .into_iter()
             .map(|memo| OfficeContactView::new(memo, counted_at, &revisions, &later))
             .collect();
-        let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;
 
@@ -255,17 +253,11 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[route(PUT, "/api/v1/communities/{community}/polls/{poll}/filing/minutes")]
 #[header("If-Match", "The filing's `minutes_version`, in quotes")]
 #[responds(204, "Stored")]
-fn write_minutes(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<Minutes>,
-) -> PendingAnswer {
+fn write_minutes(call: StaffCall, body: Body<Minutes>) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let version = version?;
-        let Minutes { host, recorder, guests, remarks } = body.read()?;
-        let minutes = filing::Minutes { host, recorder, guests, remarks };
+        let minutes = filing::Minutes::from(body.read()?);
         filing::write_minutes(ctx, access, &poll, version, &minutes)?;
         Ok(reply::no_content())
     })
@@ -277,14 +269,8 @@ fn write_minutes(
 /// call this route.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/filing/dealings")]
 #[responds(204, "Recorded")]
-fn record_dealing(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewOfficeContact>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn record_dealing(call: StaffCall, body: Body<NewOfficeContact>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewOfficeContact { event, at, office, text } = body.read()?;
         let event = serde_json::from_value(event.into())
             .map_err(|_| Refusal::Field { field: "event", reason: FieldError::Unknown })?;
@@ -302,8 +288,7 @@ fn record_dealing(
 #[route(DELETE, "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}")]
 #[responds(204, "Deleted")]
 fn remove_dealing(call: StaffCall, path: PathParams<OfficeContactPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         filing::remove_office_exchange(ctx, access, &poll, &path.dealing)?;
         Ok(reply::no_content())
     })

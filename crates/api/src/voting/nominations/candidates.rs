@@ -24,6 +24,7 @@ pub(super) enum DoubtKind {
 enum_schemas!(DoubtKind as "OrderDoubtKind");
 
 /// A candidate in the proposed list.
+#[convert(from = ListedCandidate)]
 #[response(as = ToBePublished)]
 struct ProposedCandidate {
     /// The nomination's number.
@@ -34,13 +35,6 @@ struct ProposedCandidate {
     /// after this one. Missing if the strokes decide every comparison.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     can_swap_with: Vec<String>,
-}
-
-impl From<ListedCandidate> for ProposedCandidate {
-    fn from(candidate: ListedCandidate) -> Self {
-        let ListedCandidate { number, name, building, can_swap_with } = candidate;
-        Self { number, name, building, can_swap_with }
-    }
 }
 
 /// The candidates at one position in the stroke-count order. There are several if stroke count
@@ -94,6 +88,7 @@ impl From<CandidateDraw> for Lot {
 }
 
 /// An accepted nomination that conflicts with the latest roll or the committee.
+#[convert(from = nominations::DoubtedCandidate)]
 #[response]
 struct DoubtedCandidate {
     /// The nomination's id.
@@ -102,16 +97,6 @@ struct DoubtedCandidate {
     name: String,
     /// Whether the candidate is missing from the roll, is nominated twice or already has a seat.
     doubt: nominations::RollDoubt,
-}
-
-impl From<nominations::DoubtedCandidate> for DoubtedCandidate {
-    fn from(candidate: nominations::DoubtedCandidate) -> Self {
-        Self {
-            nomination: candidate.nomination.into(),
-            name: candidate.name,
-            doubt: candidate.doubt,
-        }
-    }
 }
 
 /// The list of candidates as it would be published now.
@@ -159,8 +144,6 @@ enum OrderRule {
 /// Path parameters of a published candidate.
 #[path_params]
 struct CandidatePath {
-    /// The poll's id.
-    poll: PollId,
     /// The candidate's position in the published order, starting at 0.
     candidate: usize,
 }
@@ -240,11 +223,10 @@ fn propose_candidates(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/lots")]
 #[operation_id = "announce"]
 #[responds(201, "Announced", Lot)]
-fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
+fn announce_lot(call: StaffCall, body: Body<NewLot>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let (source, seed_from) = body.read()?.parse()?;
-        let lot = order::announce_draw(ctx, access, &path.poll, &source, seed_from)?;
+        let lot = order::announce_draw(ctx, access, &poll.row.id, &source, seed_from)?;
         reply::json(201, &Lot::from(lot))
     })
 }
@@ -255,11 +237,10 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 /// may do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed")]
 #[responds(200, "Drawn", Lot)]
-fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
+fn enter_seed(call: StaffCall, body: Body<NewSeed>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewSeed { seed } = body.read()?;
-        reply::json(200, &Lot::from(order::enter_seed(ctx, access, &path.poll, &seed)?))
+        reply::json(200, &Lot::from(order::enter_seed(ctx, access, &poll.row.id, &seed)?))
     })
 }
 
@@ -312,9 +293,7 @@ fn strike_candidate(
     path: PathParams<CandidatePath>,
     body: Body<CandidateDisqualification>,
 ) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let CandidateDisqualification { name, cause, reason } = body.read()?;
         let labels = poll.election().ok_or(Refusal::NothingToElect)?.labels();
         if clean_line(labels.get(path.candidate).ok_or(Error::NotFound)?) != clean_line(&name) {
@@ -323,6 +302,6 @@ fn strike_candidate(
 
         let reason = reason.as_deref();
         polls::remove_candidate_by_chair(ctx, access, &poll, path.candidate, cause, reason)?;
-        poll_reply(200, &polls::load(ctx, access, &path.poll)?)
+        poll_reply(200, &polls::load(ctx, access, &poll.row.id)?)
     })
 }

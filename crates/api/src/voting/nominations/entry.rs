@@ -4,7 +4,6 @@ use actix_web::web::Payload;
 use yepiao_assembly::nomination::Origin;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::voting::convening::nominations::{self, PaperNomination};
-use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
 
@@ -50,14 +49,14 @@ struct NewNomination {
     origin: NominationOrigin,
     unit: Unit,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
     /// The ID number. It is used only to distinguish people with the same name in one unit, and is
     /// not stored.
-    #[schema(value_type = Option<String>, max_length = 40)]
+    #[schema(max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// The nominee's phone number. Defaults to the number on the roll.
-    #[schema(value_type = Option<String>, max_length = 20)]
+    #[schema(max_length = 20)]
     phone: Option<Zeroizing<String>>,
     /// A self-nomination needs `statements`, `pledged` and `publishable`. A recommended nominee
     /// adds them when she agrees to stand.
@@ -88,14 +87,8 @@ pub(super) fn routes(router: &mut Router) {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/nominations")]
 #[operation_id = "record"]
 #[responds(201, "Number and secret for the nominee", CreatedNomination)]
-fn record_nomination(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewNomination>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-
+fn record_nomination(call: StaffCall, body: Body<NewNomination>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
         let entry = PaperNomination {
             unit: unit.into(),
@@ -105,7 +98,7 @@ fn record_nomination(
             origin: origin.into(),
             form: form.into(),
         };
-        let created = nominations::record_nomination(ctx, access, &path.poll, &entry)?;
+        let created = nominations::record_nomination(ctx, access, &poll.row.id, &entry)?;
         reply::json(201, &CreatedNomination::from(created))
     })
 }

@@ -17,8 +17,6 @@ use crate::voting::notices::NoticePath;
 /// Path parameters of a posting record.
 #[path_params]
 struct PostingPath {
-    /// The poll's id.
-    poll: PollId,
     /// The notice's id.
     notice: NoticeId,
     /// The id of the posting record.
@@ -44,6 +42,7 @@ struct ObservationQuery {
 }
 
 /// A record of whether a notice was posted at one place at one time.
+#[convert(from = rows::Posting)]
 #[response]
 struct Posting {
     id: String,
@@ -54,21 +53,8 @@ struct Posting {
     /// The account that created this record.
     recorded_by: String,
     /// SHA-256 of the photo, hexadecimal.
+    #[maps_to(photo_digest)]
     photo: String,
-}
-
-impl From<rows::Posting> for Posting {
-    fn from(row: rows::Posting) -> Self {
-        Self {
-            id: row.id.into(),
-            place: row.place,
-            seen: row.seen,
-            at: to_rfc3339(row.at),
-            recorded_at: to_rfc3339(row.recorded_at),
-            recorded_by: row.recorded_by.into(),
-            photo: row.photo_digest,
-        }
-    }
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -89,8 +75,7 @@ fn list_postings(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
 
         let poll = polls::load(ctx, access, &path.poll)?;
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
@@ -116,8 +101,7 @@ async fn record_posting(
 ) -> Answer {
     let path_copy = path.clone();
     let now = call.service().now();
-    call.query_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path_copy.poll)?;
+    call.query_value_with_poll(move |ctx, _, poll| {
         Ok(notice_records::load(ctx, &poll, &path_copy.notice).map(drop)?)
     })
     .await?;
@@ -138,8 +122,7 @@ async fn record_posting(
         photo.digest()
     ));
 
-    call.write(request_bytes, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(request_bytes, move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
@@ -158,8 +141,7 @@ async fn record_posting(
 )]
 #[responds(200, "The photo", "image/jpeg")]
 async fn show_photo(call: StaffCall, path: PathParams<PostingPath>) -> Answer {
-    let pending = call.write_value(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    let pending = call.write_value_with_poll(move |ctx, access, poll| {
         let notice = notice_records::load(ctx, &poll, &path.notice)?;
         Ok(notices::open_photo(ctx, access, &notice, &path.posting)?)
     });

@@ -3,7 +3,6 @@
 //! printed copy with the original.
 
 use actix_web::HttpResponse;
-use actix_web::http::header;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_server::prelude::*;
@@ -40,8 +39,7 @@ fn list_notices(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (limit, [after]) = page.parse()?;
         let items = notices::public_page(ctx, &path.poll, &after, limit)?;
         let view =
             Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from);
@@ -92,11 +90,5 @@ async fn print_notice(
         Ok(notice_data::render_notice(ctx, &service, &poll, &notice, audience)?)
     });
 
-    let (html, policy) = document.await?.to_html_with_policy();
-    Ok(HttpResponse::Ok()
-        .content_type("text/html; charset=utf-8")
-        .insert_header((header::CONTENT_SECURITY_POLICY, policy))
-        // The notice is for the residents, not for search engines.
-        .insert_header(("X-Robots-Tag", "noindex"))
-        .body(html))
+    Ok(reply::send(reply::public_page(&document.await?)))
 }

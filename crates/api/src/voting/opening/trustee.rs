@@ -11,7 +11,7 @@ use crate::voting::opening::trustees::TrusteeTable;
 #[request(as = ByLink)]
 struct CeremonyLinkBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
 }
 
@@ -19,7 +19,7 @@ struct CeremonyLinkBody {
 #[request(as = NewTrusteeMessage)]
 struct CeremonyMessageBody {
     /// The part of the link after `#`.
-    #[schema(value_type = String, max_length = 100)]
+    #[schema(max_length = 100)]
     secret: Zeroizing<String>,
     /// The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
     /// member's part of the joint key.
@@ -30,22 +30,19 @@ struct CeremonyMessageBody {
 }
 
 /// The key ceremony as a trustee sees it.
+#[convert(from = TrusteeCeremony)]
 #[response]
 struct TrusteeView {
     /// The poll's id.
+    #[maps_to(seat.poll_id)]
     poll: String,
     /// The poll's title.
     title: String,
     /// The trustee's number, starting at 1.
+    #[maps_to(seat.place)]
     place: i64,
+    #[maps_to(state)]
     table: TrusteeTable,
-}
-
-impl From<TrusteeCeremony> for TrusteeView {
-    fn from(ceremony: TrusteeCeremony) -> Self {
-        let TrusteeCeremony { seat, title, state } = ceremony;
-        Self { poll: seat.poll_id.into(), title, place: seat.place, table: state.into() }
-    }
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -61,7 +58,7 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "The state of the ceremony", TrusteeView)]
 async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
     call.check_attempt_limit()?;
-    let CeremonyLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
+    let CeremonyLinkBody { secret } = call.read_body(&body)?;
     let ceremony =
         call.query_anonymous_value(move |ctx| Ok(trustees::find_by_link(ctx, &secret)?)).await?;
     call.to_response(reply::json(200, &TrusteeView::from(ceremony)))
@@ -75,8 +72,7 @@ async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
 #[responds(200, "The state of the ceremony after the message", TrusteeView)]
 async fn submit_message(call: Call, body: Body<CeremonyMessageBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
-    let CeremonyMessageBody { secret, step, message } =
-        body.read().map_err(|failure| call.problem(failure))?;
+    let CeremonyMessageBody { secret, step, message } = call.read_body(&body)?;
     let ceremony = call
         .write_anonymous_value(move |ctx| {
             Ok(trustees::submit_message(ctx, &secret, step, &message)?)

@@ -5,6 +5,7 @@ use yepiao_flows::voting::balloting::opening::trustees::{self, CeremonyState, Li
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
+use yepiao_store::voting::trustee;
 
 /// The trustees to appoint for a poll.
 #[request]
@@ -55,6 +56,7 @@ pub(super) struct TrusteeTable {
 }
 
 /// A trustee.
+#[convert(from = trustee::TrusteeRow)]
 #[response]
 struct TrusteeSeat {
     /// The trustee's number, starting at 1.
@@ -66,6 +68,7 @@ struct TrusteeSeat {
 }
 
 /// A key ceremony message from a trustee.
+#[convert(from = trustee::Message)]
 #[response]
 struct TrusteeMessage {
     /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
@@ -78,17 +81,6 @@ struct TrusteeMessage {
 
 impl From<CeremonyState> for TrusteeTable {
     fn from(state: CeremonyState) -> Self {
-        let to_seat = |seat: yepiao_store::voting::trustee::TrusteeRow| TrusteeSeat {
-            place: seat.place,
-            name: seat.name,
-            member: seat.member,
-        };
-        let message = |message: yepiao_store::voting::trustee::Message| TrusteeMessage {
-            step: message.step,
-            place: message.place,
-            message: message.message,
-        };
-
         Self {
             threshold: state.ceremony.threshold,
             digest: state
@@ -97,8 +89,8 @@ impl From<CeremonyState> for TrusteeTable {
                 .as_ref()
                 .map(|list| Digest::of(list.as_bytes()).to_string()),
             list: state.ceremony.list,
-            trustees: state.seats.into_iter().map(to_seat).collect(),
-            messages: state.messages.into_iter().map(message).collect(),
+            trustees: state.seats.into_iter().map(TrusteeSeat::from).collect(),
+            messages: state.messages.into_iter().map(TrusteeMessage::from).collect(),
         }
     }
 }
@@ -106,8 +98,6 @@ impl From<CeremonyState> for TrusteeTable {
 /// Path parameters of a trustee.
 #[path_params]
 struct TrusteePath {
-    /// The poll's id.
-    poll: PollId,
     /// The trustee's number, starting at 1.
     place: i64,
 }
@@ -139,16 +129,9 @@ fn load_ceremony(ctx: &mut Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/trustees")]
 #[operation_id = "name"]
 #[responds(201, "The trustees' links, which are shown only once", TrusteeLinks)]
-fn appoint_trustees(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewTrustees>,
-) -> PendingAnswer {
+fn appoint_trustees(call: StaffCall, body: Body<NewTrustees>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
         let names =
             trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart };
@@ -163,11 +146,8 @@ fn appoint_trustees(
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/trustees")]
 #[operation_id = "show"]
 #[responds(200, "The trustees", TrusteeTable)]
-fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        reply::json(200, &load_ceremony(ctx, &path.poll)?)
-    })
+fn show_trustees(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, _, poll| reply::json(200, &load_ceremony(ctx, &poll.row.id)?))
 }
 
 /// Create a new link for a trustee.
@@ -178,8 +158,7 @@ fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[responds(201, "The link", TrusteeLink)]
 fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let link = trustees::renew_link(ctx, access, &poll, path.place)?;
         reply::json(201, &to_trustee_link(&service, link))
     })

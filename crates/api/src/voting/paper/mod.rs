@@ -79,6 +79,7 @@ struct NewIssue {
 }
 
 /// A voter who gets a paper ballot.
+#[convert(into = PaperRequest)]
 #[request(as = WantedPaper)]
 struct PaperRecipient {
     /// The voter's number on the roll.
@@ -95,12 +96,15 @@ struct IssuedPaperList {
 }
 
 /// A paper ballot issued to a voter.
+#[convert(from = IssuedPaper)]
 #[response(as = PaperIssued)]
 struct IssuedPaperView {
     /// The voter's number on the roll.
     number: i64,
+    #[maps_to(unit.to_string())]
     room: String,
     /// The same flat as `room`, as a structured address.
+    #[maps_to(unit)]
     address: Address,
     /// Masked name.
     name: String,
@@ -108,13 +112,6 @@ struct IssuedPaperView {
     area: i64,
     /// The serial on the envelope: `ABCD-EFGH`.
     serial: String,
-}
-
-impl From<IssuedPaper> for IssuedPaperView {
-    fn from(issued: IssuedPaper) -> Self {
-        let IssuedPaper { number, unit, name, area, serial, .. } = issued;
-        Self { number, room: unit.to_string(), address: unit.into(), name, area, serial }
-    }
 }
 
 /// Identifies a paper ballot.
@@ -260,14 +257,8 @@ pub(crate) fn routes(router: &mut Router) {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers")]
 #[operation_id = "print"]
 #[responds(201, "Printed", PaperSerials)]
-fn create_papers(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewPapers>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn create_papers(call: StaffCall, body: Body<NewPapers>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let serials = paper::create_stock(ctx, access, &poll, body.read()?.count)?;
         reply::json(201, &PaperSerials { serials: serials.iter().map(Serial::grouped).collect() })
     })
@@ -280,15 +271,8 @@ fn create_papers(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/issue")]
 #[operation_id = "issue"]
 #[responds(200, "The issued ballots, with the details on their labels", IssuedPaperList)]
-fn issue_papers(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewIssue>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn issue_papers(call: StaffCall, body: Body<NewIssue>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewIssue {
             voters,
             again: reissue,
@@ -298,11 +282,9 @@ fn issue_papers(
             box_names,
             ..
         } = body.read()?;
-        let to_request =
-            |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
         let recipients = match (voters, building) {
             (Some(voters), None) => {
-                Recipients::Voters { list: voters.into_iter().map(to_request).collect(), reissue }
+                Recipients::Voters { list: voters.into_iter().map(Into::into).collect(), reissue }
             }
             (None, Some(building)) => Recipients::Building { building, stair },
             _ => return Err(Refusal::Field { field: "voters", reason: FieldError::Empty }.into()),
@@ -322,14 +304,8 @@ fn issue_papers(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/hand-over")]
 #[operation_id = "hand_over"]
 #[responds(200, "The ballot and its voter", IssuedPaperView)]
-fn record_handover(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperSerialBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn record_handover(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
         let issued = paper::record_handover(ctx, access, &poll, &body.read()?.serial)?;
         reply::json(200, &IssuedPaperView::from(issued))
     })
@@ -360,10 +336,7 @@ fn receive_paper(
             None => Ok(paper::receive(ctx, access, &poll, &serial, envelope)?),
             Some(name) => paper::seals::receive(ctx, access, &poll, &name, &serial, envelope)?,
         };
-        match received_paper {
-            Ok(received) => reply::json(200, &ReceivedPaperView::from(received)).map(Ok),
-            Err(refusal) => Ok(Err(refusal)),
-        }
+        reply::json_or_refusal(200, received_paper.map(ReceivedPaperView::from))
     })
 }
 

@@ -4,7 +4,7 @@ use yepiao_flows::voting::balloting::paper::disputes::{self, Dispute, Stage};
 use yepiao_flows::voting::balloting::paper::doubles::{self, Double};
 use yepiao_flows::voting::balloting::paper::rejections::{self, Rejection, Standing};
 use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, closing, pending};
-use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
@@ -34,18 +34,15 @@ struct EnvelopeReview {
 }
 
 /// An envelope that was looked up by its serial.
+#[convert(from = Standing)]
 #[response]
 struct FoundEnvelope {
     serial: String,
+    #[maps_to(unit)]
     address: Address,
     /// Missing if the envelope has not been recorded.
+    #[maps_to(status)]
     fate: Option<PaperStatus>,
-}
-
-impl From<Standing> for FoundEnvelope {
-    fn from(Standing { serial, unit, status }: Standing) -> Self {
-        Self { serial, address: unit.into(), fate: status }
-    }
 }
 
 /// An envelope that counts, although a fault was found after it was recorded.
@@ -132,15 +129,19 @@ struct DoubleReturn {
 }
 
 /// One of a voter's valid envelopes.
+#[convert(from = doubles::Contender)]
 #[response]
 struct DoubleEnvelope {
     serial: String,
     /// The name of the teller who issued the ballot.
+    #[maps_to(issuer)]
     issued_by: String,
     issued_at: Rfc3339,
     /// Whether it was issued after another of these envelopes.
+    #[maps_to(is_replacement)]
     replacement: bool,
     /// Whether this is the envelope that currently counts.
+    #[maps_to(is_counted)]
     counts: bool,
 }
 
@@ -163,13 +164,7 @@ impl DoubleReturn {
     ) -> Result<Self, Error> {
         let unit = double.load_address(ctx, poll)?;
         let unsettled = double.is_unsettled();
-        let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
-            serial: contender.serial,
-            issued_by: contender.issuer,
-            issued_at: to_rfc3339(contender.issued_at),
-            replacement: contender.is_replacement,
-            counts: contender.is_counted,
-        });
+        let envelopes = double.list_contenders(ctx)?.into_iter().map(DoubleEnvelope::from);
         let proposal = double.proposal.map(|choice| EnvelopeChoice {
             serial: choice.serial,
             by: choice.by.name().to_owned(),
@@ -202,9 +197,8 @@ struct NewReversal {
 /// The poll's tellers and the chair may do this. The lists are empty once the log is closed.
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/papers/review")]
 #[responds(200, "The envelopes, by voter", EnvelopeReview)]
-fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+fn show_envelope_review(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(move |ctx, access, poll| {
         let account = &access.caller().account;
 
         let mut review = EnvelopeReview::default();
@@ -231,14 +225,8 @@ fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 /// The poll's tellers and the chair may do this. Nothing is recorded.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/look-up")]
 #[responds(200, "The envelope", FoundEnvelope)]
-fn look_up_envelope(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperSerialBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
+fn look_up_envelope(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_with_poll(body.raw_bytes(), move |ctx, access, poll| {
         let standing = rejections::look_up(ctx, access, &poll, &body.read()?.serial)?;
         reply::json(200, &FoundEnvelope::from(standing))
     })
@@ -254,14 +242,8 @@ fn look_up_envelope(
 /// `sound` drops the first one's finding.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/reversals")]
 #[responds(200, "What to do with the envelope", ReceivedPaperView)]
-fn reverse_rejection(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<NewReversal>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn reverse_rejection(call: StaffCall, body: Body<NewReversal>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewReversal { serial, envelope } = body.read()?;
         let received = rejections::reverse(ctx, access, &poll, &serial, envelope)?;
         reply::json(200, &ReceivedPaperView::from(received))
@@ -274,14 +256,8 @@ fn reverse_rejection(
 /// chair may do this until the log closes, except for whoever issued the replacement.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/papers/settlements")]
 #[responds(204, "Recorded")]
-fn choose_envelope(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<PaperSerialBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
-
+fn choose_envelope(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         doubles::choose(ctx, access, &poll, &body.read()?.serial)?;
         Ok(reply::no_content())
     })

@@ -50,6 +50,7 @@ struct HandoverRoll {
 }
 
 /// A teller or canvasser.
+#[convert(from = next_vote::StaffMember)]
 #[response]
 struct HandoverStaff {
     account: String,
@@ -58,6 +59,7 @@ struct HandoverStaff {
 }
 
 /// The trustees of the earlier poll.
+#[convert(from = next_vote::TrusteeProposal)]
 #[response]
 struct HandoverTrustees {
     names: Vec<String>,
@@ -75,11 +77,6 @@ impl Handover {
                 changed_units,
             }
         };
-        let to_staff = |next_vote::StaffMember { account, name, role }| HandoverStaff {
-            account: account.into(),
-            name,
-            role,
-        };
 
         Ok(Self {
             title: last.row.title.clone(),
@@ -88,10 +85,8 @@ impl Handover {
             rules: CommunityRules::new(&last.row.community_id, handover.rules)?,
             contact: last.contact.as_ref().map(PollContact::from),
             notice_places: handover.notice_places,
-            staff: handover.staff.into_iter().map(to_staff).collect(),
-            trustees: handover.trustees.map(|next_vote::TrusteeProposal { names, needed }| {
-                HandoverTrustees { names, needed }
-            }),
+            staff: handover.staff.into_iter().map(HandoverStaff::from).collect(),
+            trustees: handover.trustees.map(HandoverTrustees::from),
             erased: handover.is_erased,
         })
     }
@@ -155,10 +150,8 @@ fn begin_next_vote(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/revote")]
 #[operation_id = "begin_revote"]
 #[responds(201, "Started", Poll, headers("ETag"))]
-fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let tied_poll = polls::lock(ctx, access, &path.poll)?;
+fn create_revote(call: StaffCall) -> PendingAnswer {
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, tied_poll| {
         poll_reply(201, &ties::create_revote(ctx, access, &tied_poll)?)
     })
 }
@@ -171,10 +164,8 @@ fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 /// chair may do this.
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/run-off")]
 #[responds(201, "A draft", Poll, headers("ETag"))]
-fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let first_round = polls::lock(ctx, access, &path.poll)?;
+fn create_run_off(call: StaffCall) -> PendingAnswer {
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, first_round| {
         poll_reply(201, &ties::create_run_off(ctx, access, &first_round)?)
     })
 }
@@ -192,11 +183,8 @@ fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer 
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/begin-again")]
 #[operation_id = "begin_again"]
 #[responds(201, "A draft", Poll, headers("Location", "ETag"))]
-fn restart_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
-        let last = polls::lock(ctx, access, &path.poll)?;
-
+fn restart_poll(call: StaffCall) -> PendingAnswer {
+    call.write_with_checked_lock(NO_BODY, move |ctx, access, last| {
         let poll = restart::restart(ctx, access, &last)?;
         draft_reply(&poll)
     })

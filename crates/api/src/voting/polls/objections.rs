@@ -29,8 +29,6 @@ use crate::list::{
 /// Path parameters of an objection.
 #[path_params]
 struct ObjectionPath {
-    /// The poll's id.
-    poll: PollId,
     /// The objection's number.
     #[param(value_type = i64, minimum = 1)]
     objection: String,
@@ -61,19 +59,19 @@ struct NewObjection {
     about: String,
     /// The objector's name (姓名). Stored encrypted, and published masked, like `王**`.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 40)]
+    #[schema(min_length = 1, max_length = 40)]
     name: Zeroizing<String>,
     /// The objector's room number (房号). Stored encrypted.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    #[schema(min_length = 1, max_length = 60)]
     room: Zeroizing<String>,
     /// Phone number or another way to reach the objector. Stored encrypted.
     #[serde(default)]
-    #[schema(value_type = String, min_length = 1, max_length = 100)]
+    #[schema(min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
     /// The objection's text, stored encrypted. Only a summary is published, together with the
     /// answer.
-    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    #[schema(min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
     /// The flat that the objection is about, if different from `room`. Stored encrypted.
     flat: Option<Unit>,
@@ -166,10 +164,12 @@ struct ObjectedFlat {
 }
 
 /// A voter and the ballots cast in their name.
+#[convert(from = VoterCasts)]
 #[response]
 struct ObjectedVoter {
     voter: RollVoter,
     /// Oldest first.
+    #[maps_to(casts)]
     ballots: Vec<ObjectedBallot>,
     /// The signed proof of participation (参加证明). Present if the result is published and a ballot
     /// from this voter was counted.
@@ -177,6 +177,7 @@ struct ObjectedVoter {
 }
 
 /// When and how a ballot was cast. The choices on it remain secret.
+#[convert(from = Cast)]
 #[response]
 struct ObjectedBallot {
     /// When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
@@ -188,20 +189,8 @@ struct ObjectedBallot {
     /// The names of the witnesses. For a paper ballot, the teller who entered it.
     witnesses: Vec<String>,
     /// Whether the ballot counts. False if it was voided or replaced.
+    #[maps_to(is_counted)]
     stands: bool,
-}
-
-impl From<VoterCasts> for ObjectedVoter {
-    fn from(VoterCasts { voter, casts, extract }: VoterCasts) -> Self {
-        let to_view = |Cast { at, channel, level, witnesses, is_counted }| ObjectedBallot {
-            at: to_rfc3339(at),
-            channel,
-            level,
-            witnesses,
-            stands: is_counted,
-        };
-        Self { voter: voter.into(), ballots: casts.into_iter().map(to_view).collect(), extract }
-    }
 }
 
 /// An answer to an objection. All its fields except `voters` are published.
@@ -211,6 +200,7 @@ impl From<VoterCasts> for ObjectedVoter {
 /// `disputed` votes. One to the result admits a miscount if paper ballots were counted and you
 /// dispute any votes, or answer `upheld` without `disputed`. After voting ends, a new answer can
 /// only add to them.
+#[convert(into = objections::Answer)]
 #[request]
 struct NewAnswer {
     /// `upheld`, `partly` or `rejected`.
@@ -255,17 +245,8 @@ struct AnsweredObjections {
     awaiting: Option<Awaited>,
 }
 
-impl From<NewAnswer> for objections::Answer {
-    fn from(
-        NewAnswer { decision, summary, answer, disputed, voters, miscount }: NewAnswer,
-    ) -> Self {
-        let disputed = disputed
-            .map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
-        Self { decision, summary, answer, disputed, voters, miscount }
-    }
-}
-
 /// A number of people and the total area that they own.
+#[convert(into = Weight)]
 #[request(as = Disputed)]
 #[derive(Clone, Copy)]
 struct DisputedWeight {
@@ -273,6 +254,7 @@ struct DisputedWeight {
     people: u64,
     /// Area in 0.01 m².
     #[schema(minimum = 0)]
+    #[maps_to(area)]
     area_centi_m2: u64,
 }
 
@@ -426,8 +408,7 @@ fn list_objections(
 #[operation_id = "look"]
 #[responds(200, "The objection", ObjectionDetails)]
 fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
         let Statement { person, text } = objections::get_details(ctx, access, &objection)?;
@@ -452,8 +433,7 @@ fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAn
 #[operation_id = "look_at_ballots"]
 #[responds(200, "The flat's voters and their ballots", ObjectedFlat)]
 fn show_objected_ballots(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.write_with_poll(NO_BODY, move |ctx, access, poll| {
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
         let voters = objections::load_casts_and_log_access(ctx, access, &poll, &objection)?;
@@ -475,8 +455,7 @@ fn answer_objection(
     body: Body<NewAnswer>,
 ) -> PendingAnswer {
     let version = call.if_match_version();
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let number = path.parse_number()?;
         objections::find(ctx, &poll, number)?;
 
@@ -498,13 +477,8 @@ fn answer_objection(
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/objection-answers")]
 #[operation_id = "answer_many"]
 #[responds(200, "The newly answered objections", AnsweredObjections)]
-fn answer_objections(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<BulkAnswerBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let poll = polls::lock(ctx, access, &path.poll)?;
+fn answer_objections(call: StaffCall, body: Body<BulkAnswerBody>) -> PendingAnswer {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let BulkAnswerBody { numbers, answer } = body.read()?;
 
         let numbers = objections::answer_many(ctx, access, &poll, &numbers, &answer.into())?;
@@ -525,10 +499,9 @@ fn list_public_objections(
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let rows = page.fetch_limit()?;
-        let [after] = page.after_key()?;
+        let (rows, after) = page.parse_numbered(0)?;
 
-        let items = objections::page(ctx, &poll, None, parse_cursor_key(&after, 0)?, rows)?;
+        let items = objections::page(ctx, &poll, None, after, rows)?;
         let page = Page::new(
             items,
             rows,

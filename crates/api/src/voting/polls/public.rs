@@ -2,7 +2,6 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::views::polls::PublicPoll;
@@ -17,12 +16,14 @@ use yepiao_store::voting::poll;
 use crate::voting::polls::{PollListItem, parse_cursor, steps, to_poll_page};
 
 /// An entry in the list of public polls across all communities.
+#[convert(from = poll::PublicPoll)]
 #[response(as = PublicPollInList)]
 struct PublicPollListItem {
     id: String,
     title: String,
     /// The poll's state.
     state: Phase,
+    #[maps_to(community)]
     community_name: String,
 }
 
@@ -46,22 +47,14 @@ pub(super) fn routes(router: &mut Router) {
 #[responds(200, "A page, newest first", Page<PublicPollListItem>)]
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let page = query.page();
-        let limit = page.fetch_limit()?;
-        let [at, id] = page.after_key()?;
+        let (limit, [at, id]) = query.page().parse()?;
         let at = Timestamp::from_millis(parse_cursor_key(&at, i64::MAX)?);
 
         let cursor = TimeCursor { at, id: &id };
         let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), cursor, limit)?;
-        let to_item = |row: poll::PublicPoll| PublicPollListItem {
-            id: row.id.into(),
-            title: row.title,
-            state: row.state,
-            community_name: row.community,
-        };
         let key =
             |row: &poll::PublicPoll| [row.created_at.as_millis().to_string(), row.id.to_string()];
-        let page = Page::new(rows, limit, key, to_item);
+        let page = Page::new(rows, limit, key, PublicPollListItem::from);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
@@ -114,9 +107,7 @@ fn list_steps(
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let after = parse_cursor_key(&after, -1)?;
+        let (limit, after) = page.parse_numbered(-1)?;
         let step_rows = polls::list_steps(ctx, &poll, after, limit)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &steps::to_step_page(step_rows, limit))?))
     })
@@ -199,9 +190,7 @@ fn list_voters(
             ),
         };
 
-        // Forbid indexing. The roll is public for a limited time, and a search engine would keep it
-        // for longer.
-        roll_reply(&view)
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
 }
 
@@ -226,9 +215,7 @@ fn list_corrections(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let limit = page.fetch_limit()?;
-        let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
+        let (limit, offset) = page.parse_numbered::<usize>(0)?;
 
         let list = polls::load_public_corrections(ctx, &path.poll)?;
         let total = list.as_ref().map(|list| Weights::from(list.entitled()));
@@ -237,13 +224,7 @@ fn list_corrections(
         let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(rows, limit, key, |(_, change)| RollChange::from(change.clone()));
 
-        roll_reply(&RollCorrections { total, page })
+        let view = RollCorrections { total, page };
+        Ok(reply::with_one_minute_cache(reply::without_indexing(reply::json(200, &view)?)))
     })
-}
-
-/// Builds a cacheable response that search engines must not index.
-fn roll_reply(view: &impl Serialize) -> Result<Reply> {
-    let robots = "noindex, nofollow, noarchive".into();
-    let response = reply::with_header(reply::json(200, view)?, "X-Robots-Tag", robots);
-    Ok(reply::with_one_minute_cache(response))
 }

@@ -29,6 +29,7 @@ struct PollRules {
 }
 
 /// A rule.
+#[convert(from = Cited)]
 #[response]
 struct Rule {
     /// The rule's key, for example `roll_publish_days`.
@@ -68,6 +69,7 @@ struct RuleOverride {
 }
 
 /// How reliable the source of an overriding value is.
+#[convert(into = Basis)]
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[schema(as = VariantBasis)]
 enum OverrideBasis {
@@ -79,14 +81,10 @@ enum OverrideBasis {
 
 impl From<RuleOverride> for Adjustment {
     fn from(rule_override: RuleOverride) -> Self {
-        let basis = match rule_override.basis {
-            OverrideBasis::S => Basis::S,
-            OverrideBasis::A => Basis::A,
-        };
         Self {
             key: rule_override.key,
             value: rule_override.value,
-            basis,
+            basis: rule_override.basis.into(),
             source: clean_text(&rule_override.source),
         }
     }
@@ -140,13 +138,7 @@ impl CommunityRules {
 fn list_rules(text: &str, owner: Entity<'_>) -> Result<Vec<Rule>> {
     let cited_rules = cited(&widen_rules(text)).or_inconsistent(owner, BROKEN_RULES)?;
 
-    let to_rule = |cited: Cited| Rule {
-        key: cited.key,
-        value: cited.value,
-        basis: cited.basis,
-        source: cited.source,
-    };
-    Ok(cited_rules.into_iter().map(to_rule).collect())
+    Ok(cited_rules.into_iter().map(Rule::from).collect())
 }
 
 fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
@@ -209,10 +201,8 @@ fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> Pendi
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/rules")]
 #[operation_id = "rules_shown"]
 #[responds(200, "The rules with their sources", PollRules)]
-fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
-    call.query(move |ctx, access| {
-        reply::json(200, &build_rules_view(&polls::load(ctx, access, &path.poll)?)?)
-    })
+fn show_rules(call: StaffCall) -> PendingAnswer {
+    call.query_with_poll(|_, _, poll| reply::json(200, &build_rules_view(&poll)?))
 }
 
 /// Override rules for a poll.
@@ -223,12 +213,8 @@ fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[route(PUT, "/api/v1/communities/{community}/polls/{poll}/rules")]
 #[header("If-Match", "The poll's latest ETag")]
 #[responds(200, "The updated poll", Poll, headers("ETag"))]
-fn choose_rules(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    body: Body<RuleOverridesBody>,
-) -> PendingAnswer {
-    change_poll(call, path, body.raw_bytes(), move |ctx, access, poll| {
+fn choose_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> PendingAnswer {
+    change_poll(call, body.raw_bytes(), move |ctx, access, poll| {
         let adjustments: Vec<Adjustment> =
             body.read()?.changes.into_iter().map(Adjustment::from).collect();
         Ok(polls::choose_variants(ctx, access, poll, &adjustments)?)

@@ -112,9 +112,12 @@ struct CountingProgress {
 }
 
 /// A state on the timeline.
+#[convert(from = Milestone)]
 #[response(as = RoadStop)]
 struct TimelineMilestone {
+    #[maps_to(phase)]
     state: Phase,
+    #[maps_to(phase.names())]
     name: BilingualText,
     /// When the poll reached this state. Missing if the state has not been reached yet.
     reached_at: Option<Rfc3339>,
@@ -203,35 +206,25 @@ pub(super) fn routes(router: &mut Router) {
 #[route(GET, "/api/v1/communities/{community}/polls/{poll}/road")]
 #[operation_id = "road"]
 #[responds(200, "The poll's steps with their times", PollTimeline)]
-fn show_next_steps(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<TimelineQuery>,
-) -> PendingAnswer {
+fn show_next_steps(call: StaffCall, query: QueryParams<TimelineQuery>) -> PendingAnswer {
     let service = call.shared_service();
     let intended = query.announce_today.map(|is_today| {
         if is_today { AnnouncementDay::Today } else { AnnouncementDay::AfterNotices }
     });
 
-    call.query(move |ctx, access| {
-        let poll = polls::load(ctx, access, &path.poll)?;
+    call.query_with_poll(move |ctx, access, poll| {
         let Timeline { milestones, next, voting, count, plan, warnings } =
             timeline::load_timeline(ctx, access, &poll, intended, service.web_origin())?;
 
         let calls = list_calls(ctx, &poll, next.as_ref(), count.as_ref())?;
 
-        let to_view = |milestone: Milestone| TimelineMilestone {
-            state: milestone.phase,
-            name: milestone.phase.names().into(),
-            reached_at: milestone.reached_at.map(to_rfc3339),
-        };
-        let stops = milestones.into_iter().map(to_view).collect();
+        let stops = milestones.into_iter().map(TimelineMilestone::from).collect();
 
         let voting = voting.map(|voting| VotingProgress {
             took_part: voting.turnout.took_part.into(),
             entitled: voting.turnout.entitled.into(),
             needed: voting.required_turnout.into(),
-            estimate: voting.estimate.as_ref().map(TurnoutEstimate::from),
+            estimate: voting.estimate.map(TurnoutEstimate::from),
             area_is_rounded: voting.is_area_rounded,
             extend_until: poll.find_extension_limit().map(to_rfc3339),
         });
