@@ -15,7 +15,7 @@ use crate::base::migrate;
 use crate::base::postgres::dump_rows::read_rows;
 use crate::base::prelude::*;
 use crate::upkeep::contents::{self, Contents};
-use crate::upkeep::transfer;
+use crate::upkeep::{moving, transfer};
 use crate::{Connection, DumpError, Result, StoreError};
 
 /// The sessions of a program that has just stopped take a moment to end.
@@ -106,6 +106,7 @@ impl Dump {
     /// Replaces Yepiao's tables with those in the dump. `conn` must be in a transaction.
     pub fn load(&self, conn: &mut Connection) -> Result<(), DumpError> {
         drop_tables(conn)?;
+        moving::clear_early_mark(conn)?;
         migrate::create_tables(conn, |number| self.migrations.contains(&number))?;
 
         let Connection::Postgres(conn) = conn else {

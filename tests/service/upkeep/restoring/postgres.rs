@@ -4,6 +4,10 @@ use std::fs;
 use std::net::TcpListener;
 use std::process::Command;
 
+use yepiao_store::Connection;
+use yepiao_store::base::catalog::has_table;
+use yepiao_store::upkeep::moving;
+
 use super::{Engine, Machine, assert_says, finish, read_contents, tools};
 use crate::support::backups::{new_backup, wrap_tool};
 use crate::support::server::{CommandOutput, Server};
@@ -57,6 +61,21 @@ fn an_interrupted_restore_changes_nothing_and_can_be_repeated() {
 
     machine.replace_with(&machine.backup).ok();
     machine.assert_restored();
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn a_restore_removes_the_mark_of_an_interrupted_move() {
+    let machine = Machine::new(Engine::Postgres);
+    // A restore fails if another connection is open, so none is kept.
+    let connect = || Connection::open(&machine.url).unwrap();
+    moving::set_early_mark(&mut connect()).unwrap();
+    assert!(has_table(&mut connect(), "move_begun").unwrap());
+
+    machine.replace_with(&machine.backup).ok();
+
+    machine.assert_restored();
+    assert!(!has_table(&mut connect(), "move_begun").unwrap());
 }
 
 #[test]
