@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::base::prelude::*;
 use crate::ids::AccountId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, load_in_batches, plus_one, table};
+use crate::{Connection, Result, Timestamp, load_in_batches, plus_one, table};
 
 table! {
     /// Somebody who can sign in.
@@ -60,14 +60,11 @@ pub fn names(conn: &mut Connection, ids: &[&AccountId]) -> Result<Vec<(AccountId
 
 /// The logins of these accounts, by id.
 pub fn logins(conn: &mut Connection, ids: &[&AccountId]) -> Result<HashMap<AccountId, String>> {
-    let mut logins = HashMap::new();
-    for ids in ids.chunks(BATCH_SIZE) {
-        let rows = accounts::table
-            .filter(accounts::id.eq_any(ids))
-            .select((accounts::id, accounts::login));
-        logins.extend(rows.load::<(AccountId, String)>(conn)?);
-    }
-    Ok(logins)
+    let logins: Vec<(AccountId, String)> = load_in_batches(ids, |ids| {
+        let rows = accounts::table.filter(accounts::id.eq_any(ids));
+        rows.select((accounts::id, accounts::login)).load(conn)
+    })?;
+    Ok(logins.into_iter().collect())
 }
 
 /// Counts the accounts that have no phone, apart from erased ones.

@@ -115,19 +115,14 @@ impl AnyConnection {
         f: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
         self.begin(begin)?;
-        match f(self) {
-            Ok(value) => {
-                if let Err(error) = self.commit() {
-                    self.roll_back();
-                    return Err(error.into());
-                }
-                Ok(value)
-            }
-            Err(error) => {
-                self.roll_back();
-                Err(error)
-            }
+        let result = f(self).and_then(|value| {
+            self.commit()?;
+            Ok(value)
+        });
+        if result.is_err() {
+            self.roll_back();
         }
+        result
     }
 }
 

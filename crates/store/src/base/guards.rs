@@ -7,9 +7,8 @@
 //! erasure disables them, as in [`crate::upkeep::wipe`].
 
 use diesel::connection::SimpleConnection as _;
-use diesel::sql_types::BigInt;
 
-use crate::base::prelude::*;
+use crate::base::catalog::load_number;
 use crate::{Connection, Result};
 
 const APPEND_ONLY_TABLES: [&str; 7] = [
@@ -78,12 +77,6 @@ pub(crate) fn enable_triggers(conn: &mut Connection) -> Result<()> {
     }
 }
 
-#[derive(QueryableByName)]
-struct Count {
-    #[diesel(sql_type = BigInt)]
-    count: i64,
-}
-
 /// Returns the append-only tables whose protective triggers are missing.
 pub fn unprotected_tables(conn: &mut Connection) -> Result<Vec<&'static str>> {
     let mut missing = Vec::new();
@@ -91,20 +84,19 @@ pub fn unprotected_tables(conn: &mut Connection) -> Result<Vec<&'static str>> {
         let (query, expected) = match conn {
             Connection::Postgres(_) => (
                 format!(
-                    "SELECT count(*) AS count FROM pg_trigger WHERE tgname = '{table}_no_change' AND tgenabled <> 'D'"
+                    "SELECT count(*) FROM pg_trigger WHERE tgname = '{table}_no_change' AND tgenabled <> 'D'"
                 ),
                 1,
             ),
             Connection::Sqlite(_) => (
                 format!(
-                    "SELECT count(*) AS count FROM sqlite_master WHERE type = 'trigger' AND name IN ('{table}_no_update', '{table}_no_delete')"
+                    "SELECT count(*) FROM sqlite_master WHERE type = 'trigger' AND name IN ('{table}_no_update', '{table}_no_delete')"
                 ),
                 2,
             ),
         };
 
-        let trigger_count: Count = diesel::sql_query(query).get_result(conn)?;
-        if trigger_count.count != expected {
+        if load_number(conn, &query)? != expected {
             missing.push(table);
         }
     }

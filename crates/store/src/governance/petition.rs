@@ -55,16 +55,7 @@ diesel::table! {
 diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
 
 pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&str>) -> Result<()> {
-    let values = (
-        petitions::id.eq(&row.id),
-        petitions::community_id.eq(&row.community_id),
-        petitions::kind.eq(row.kind),
-        petitions::place.eq(&row.place),
-        petitions::rules.eq(&row.rules),
-        petitions::initiator.eq(&row.initiator),
-        petitions::directory.eq(sealed_directory),
-        petitions::passes_from.eq(row.passes_from),
-    );
+    let values = (row, petitions::directory.eq(sealed_directory));
     diesel::insert_into(petitions::table).values(values).run(conn)
 }
 

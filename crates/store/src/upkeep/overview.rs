@@ -8,7 +8,7 @@ use crate::accounts::community::communities;
 use crate::accounts::invitation::{Grant, invitations};
 use crate::accounts::membership::{Role, memberships};
 use crate::base::prelude::*;
-use crate::governance::duty_tick::{DutyHolder, duty_ticks};
+use crate::governance::duty_tick::{DutyTick, duty_ticks};
 use crate::governance::issue::{IssueState, issues};
 use crate::governance::petition::{PetitionRow, petitions};
 use crate::governance::term::{TermRow, terms};
@@ -26,16 +26,6 @@ use crate::{Connection, Result, StoredDate, Timestamp};
 
 const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
 const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
-
-/// A duty that its holder has marked as done.
-#[derive(Queryable, Selectable)]
-#[diesel(table_name = duty_ticks)]
-pub struct TickRow {
-    pub community_id: CommunityId,
-    pub party: DutyHolder,
-    pub duty: String,
-    pub subject: String,
-}
 
 /// A community's issues in one state.
 #[derive(Queryable)]
@@ -126,9 +116,8 @@ pub fn handed_in_petitions(
 pub fn list_duty_ticks(
     conn: &mut Connection,
     communities: &[&CommunityId],
-) -> Result<Vec<TickRow>> {
-    let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
-    rows.select(TickRow::as_select()).load(conn)
+) -> Result<Vec<DutyTick>> {
+    duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities)).load(conn)
 }
 
 /// Counts each community's new and open issues. Covers the same states as

@@ -25,7 +25,6 @@ use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::governance::duty;
 use yepiao_store::governance::duty_tick::{self, DutyHolder, DutyTick};
 use yepiao_store::governance::petition::{self, PetitionRow};
-use yepiao_store::upkeep::overview::TickRow;
 use yepiao_store::upkeep::task;
 
 use crate::accounts::audit::{self, Action};
@@ -262,7 +261,7 @@ pub struct CommunityOverviewData {
     pub term: Option<StoredTerm>,
     /// The petitions that were submitted.
     pub petitions: Vec<PetitionRow>,
-    pub(crate) ticks: Vec<TickRow>,
+    pub(crate) ticks: Vec<DutyTick>,
 }
 
 impl CommunityOverviewData {

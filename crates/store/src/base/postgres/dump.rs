@@ -8,7 +8,7 @@ use std::sync::Arc;
 use diesel::sql_types::{Bool, Text};
 
 use crate::base::migrate;
-use crate::base::postgres::connect_server;
+use crate::base::postgres::connect_first;
 use crate::base::postgres::tunnel::{Encryption, Tunnel, TunnelError};
 use crate::base::postgres::url::PostgresUrl;
 use crate::base::prelude::*;
@@ -68,16 +68,7 @@ pub enum DumpError {
 /// both. The password is passed in the environment, because other users can read a command line.
 pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpError> {
     let url = Arc::new(PostgresUrl::parse(url).map_err(DumpError::NoConnection)?);
-    let mut errors = Vec::new();
-    let reachable = url.servers.iter().find_map(|server| match connect_server(&url, server) {
-        Ok((conn, link)) => Some((server, conn, link)),
-        Err(error) => {
-            errors.push(error);
-            None
-        }
-    });
-    let (server, conn, link) =
-        reachable.ok_or_else(|| DumpError::NoConnection(errors.join("; ")))?;
+    let (server, conn, link) = connect_first(&url).map_err(DumpError::NoConnection)?;
 
     let excluded = list_excluded_tables(&mut Connection::Postgres(conn))?;
     let is_encrypted = link.0.map(|tunnel| tunnel.is_encrypted);

@@ -73,37 +73,37 @@ pub(crate) fn connect(
     statement_timeout: Option<Duration>,
 ) -> Result<(PgConnection, Link)> {
     let url = Arc::new(PostgresUrl::parse(url).map_err(StoreError::NoConnection)?);
+    let (server, mut connection, link) = connect_first(&url).map_err(StoreError::NoConnection)?;
+
+    let statement_limit = statement_timeout.map(|limit| ("statement_timeout", limit.as_millis()));
+    set_session_limits(&mut connection, SESSION_LIMITS.into_iter().chain(statement_limit))?;
+
+    if let Some(tunnel) = &link.0 {
+        let session_query =
+            format!("(SELECT {SESSION_ID_SQL} FROM pg_stat_activity WHERE pid = pg_backend_pid())");
+        let session: String =
+            diesel::select(sql::<Text>(&session_query)).get_result(&mut connection)?;
+        let url = url.clone();
+        let server = server.clone();
+        tunnel.set_probe(move |elapsed| {
+            statement_timeout.is_none_or(|limit| elapsed < limit)
+                && is_session_active(&url, &server, &session)
+        });
+    }
+    Ok((connection, link))
+}
+
+/// Connects to the first of the URL's servers that accepts the connection.
+fn connect_first(url: &Arc<PostgresUrl>) -> Result<(&Server, PgConnection, Link), String> {
     let mut errors = Vec::new();
     for server in &url.servers {
-        let (mut connection, link) = match connect_server(&url, server) {
-            Ok(connected) => connected,
-            Err(error) => {
-                errors.push(error);
-                continue;
-            }
-        };
-
-        let statement_limit =
-            statement_timeout.map(|limit| ("statement_timeout", limit.as_millis()));
-        set_session_limits(&mut connection, SESSION_LIMITS.into_iter().chain(statement_limit))?;
-
-        if let Some(tunnel) = &link.0 {
-            let session_query = format!(
-                "(SELECT {SESSION_ID_SQL} FROM pg_stat_activity WHERE pid = pg_backend_pid())"
-            );
-            let session: String =
-                diesel::select(sql::<Text>(&session_query)).get_result(&mut connection)?;
-            let url = url.clone();
-            let server = server.clone();
-            tunnel.set_probe(move |elapsed| {
-                statement_timeout.is_none_or(|limit| elapsed < limit)
-                    && is_session_active(&url, &server, &session)
-            });
+        match connect_server(url, server) {
+            Ok((connection, link)) => return Ok((server, connection, link)),
+            Err(error) => errors.push(error),
         }
-        return Ok((connection, link));
     }
 
-    Err(StoreError::NoConnection(errors.join("; ")))
+    Err(errors.join("; "))
 }
 
 /// Connects to one server. Depending on `sslmode`, it tries with and without TLS, in the same order
