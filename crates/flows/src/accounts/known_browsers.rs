@@ -37,7 +37,3 @@ pub(super) fn find(
     let Some(id) = secret.map(token::sha256_hex) else { return Ok(None) };
     Ok(known_browser::contains(ctx.conn, &id, account, ctx.now)?.then_some(id))
 }
-
-pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(known_browser::delete_expired(ctx.conn, ctx.now)?)
-}

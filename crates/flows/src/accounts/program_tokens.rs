@@ -177,7 +177,7 @@ pub fn open_session(
     }
 
     let deadline = row.expires_at.unwrap_or(Timestamp::MAX);
-    let tokens = session::open_until(ctx, &row.account_id, Some(row.id.into()), deadline)?;
+    let tokens = session::open(ctx, &row.account_id, Some(row.id.into()), deadline)?;
     sign_in_log::record(
         ctx,
         Some(&row.account_id),

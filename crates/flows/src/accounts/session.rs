@@ -51,17 +51,8 @@ fn issue(
 }
 
 /// Opens a session for a user who is already authenticated. `credential_id` identifies a remembered
-/// browser.
+/// browser or an API token, whose expiry is the session's `deadline`.
 pub(super) fn open(
-    ctx: &mut Context<'_>,
-    account: &AccountId,
-    credential_id: Option<String>,
-) -> Result<SessionTokens> {
-    open_until(ctx, account, credential_id, Timestamp::MAX)
-}
-
-/// Like [`open`], for a session that must not outlive the API token with which it was opened.
-pub(super) fn open_until(
     ctx: &mut Context<'_>,
     account: &AccountId,
     credential_id: Option<String>,

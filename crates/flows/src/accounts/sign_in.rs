@@ -111,7 +111,7 @@ pub fn finish(
         (SignInEvent::Code, id, secret)
     };
 
-    let tokens = session::open(ctx, account, browser_id)?;
+    let tokens = session::open(ctx, account, browser_id, Timestamp::MAX)?;
     sign_in_log::record(ctx, Some(account), event, &sign_in.origin, Some(&tokens.session))?;
     Ok(Ok((tokens, new_browser)))
 }
@@ -119,7 +119,7 @@ pub fn finish(
 /// Opens a session without a password. For the demo only, in which nothing is secret.
 pub fn open_demo_session(ctx: &mut Context<'_>, login: &str) -> Result<SessionTokens> {
     let account = account::by_login(ctx.conn, login)?.ok_or(Error::NotFound)?;
-    session::open(ctx, &account.id, None)
+    session::open(ctx, &account.id, None, Timestamp::MAX)
 }
 
 /// Returns the account and resets its attempt counter if the password was correct and has not

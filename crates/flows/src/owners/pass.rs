@@ -16,7 +16,7 @@ use yepiao_store::accounts::community;
 
 use crate::base::prelude::*;
 use crate::owners::claimed_identity::ClaimedIdentity;
-use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
+use crate::owners::codes::{self, CodeScope, Purpose, Requester, SentCode};
 use crate::owners::{identity_checks, phone_changes, remembered, rolls};
 
 /// How long a pass is valid: an hour, enough to read a draft and to comment on it.
@@ -216,17 +216,14 @@ pub fn send_code(
         let limited_until = codes::remembered::find_limit_end(ctx, &phone)?;
         // A code without a phone can never be entered, so requests over the limit allow no guesses.
         let has_room = limited_until.is_none() && codes::remembered::has_budget(ctx, scope)?;
-        let sent =
-            codes::remembered::send(ctx, scope, challenge, has_room.then_some(phone.as_str()))?;
+        let phone = has_room.then_some(phone.as_str());
+        let sent = codes::send_or_resend(ctx, scope, challenge, phone, Requester::RememberedOwner)?;
         return Ok(RequestedCode { sent, limited_until });
     }
 
     let phone = identity.reserve_phone(ctx, scope)?;
     let phone = phone.as_deref().map(String::as_str);
-    let sent = match challenge {
-        Some(challenge) => codes::resend(ctx, scope, challenge, phone)?,
-        None => codes::send(ctx, scope, phone)?,
-    };
+    let sent = codes::send_or_resend(ctx, scope, challenge, phone, Requester::Visitor)?;
 
     Ok(RequestedCode { sent, limited_until: None })
 }

@@ -94,15 +94,8 @@ fn uses_same_phone(
         return Ok(owner.may_undo(device));
     }
 
-    Ok(find_number(ctx, community, owner)? == find_mobile(&sender.contact).map(Zeroizing::new))
-}
-
-fn find_number(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    owner: &Owner,
-) -> Result<Option<Zeroizing<String>>> {
-    rolls::find_sms_number(ctx, community, owner.phone_holder())
+    let number = rolls::find_sms_number(ctx, community, owner.phone_holder())?;
+    Ok(number == find_mobile(&sender.contact).map(Zeroizing::new))
 }
 
 /// Replaces the sender's details with those of the signed-in owner. Does nothing if `pass` is
@@ -119,7 +112,7 @@ pub fn sign_statement(
 
     let owner = pass::authenticate_remembered(ctx, community, pass)?;
     pass::check_on_roll(ctx, community, &owner)?;
-    let contact = match find_number(ctx, community, &owner)? {
+    let contact = match rolls::find_sms_number(ctx, community, owner.phone_holder())? {
         Some(number) => number.to_string(),
         None if owner.check.is_some() => "已当面核验，名册上没有手机号".to_owned(),
         None => return Err(Refusal::OwnerPassEnded.into()),
@@ -180,7 +173,7 @@ fn list_digests(
     community: &CommunityId,
     owner: &Owner,
 ) -> Result<Vec<String>> {
-    let typed = find_number(ctx, community, owner)?
+    let typed = rolls::find_sms_number(ctx, community, owner.phone_holder())?
         .map(|number| digest_name_and_number(ctx, community, &owner.name, &number));
     let mut digests = Vec::from_iter(typed);
     digests.push(digest_holder(ctx, community, &owner.holder, owner.phone_holder()));

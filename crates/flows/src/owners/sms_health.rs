@@ -10,9 +10,9 @@
 use std::collections::BTreeSet;
 
 use yepiao_assembly::message::set::CodeUse;
-use yepiao_store::owners::message_payer;
 use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
+use yepiao_store::owners::{message_payer, sms_hold};
 use yepiao_store::{Connection, StoreError};
 
 use crate::base::prelude::*;
@@ -317,7 +317,8 @@ pub(crate) fn delete_old(ctx: &mut Context<'_>) -> Result<()> {
 /// Any remaining problem will reappear with the next messages. Delivery results are kept, because
 /// acceptance does not prove delivery.
 pub fn record_successful_test(ctx: &mut Context<'_>) -> Result<()> {
-    sms_holds::lift_all(ctx)?;
+    // If a problem remains, the next message places its hold again.
+    sms_hold::delete_all(ctx.conn)?;
     sms_result::delete_failed_attempts(ctx.conn)?;
     sms_signature::request_check(ctx)
 }

@@ -193,9 +193,3 @@ pub(crate) fn lift(ctx: &mut Context<'_>, template: &str) -> Result<()> {
     }
     Ok(())
 }
-
-/// Lifts all holds after a successful test message. If a problem remains, the next message places
-/// its hold again.
-pub(crate) fn lift_all(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(sms_hold::delete_all(ctx.conn)?)
-}

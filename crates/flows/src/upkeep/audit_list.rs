@@ -6,13 +6,12 @@ use std::collections::HashMap;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{UnitAddress, masked_name};
 use yepiao_store::accounts::account;
-use yepiao_store::accounts::audit::Entry;
+use yepiao_store::accounts::audit::{self, Entry};
 use yepiao_store::ids::AccountId;
 use yepiao_store::ids::Id;
 use yepiao_store::owners::{claim, roll_unit};
 use yepiao_store::voting::nomination;
 
-use crate::accounts::audit;
 use crate::voting::convening::nominations;
 use crate::{CommunityAccess, Context, Permission, Result};
 
@@ -37,7 +36,7 @@ pub fn page(
     from: i64,
     limit: i64,
 ) -> Result<Vec<AuditRecord>> {
-    let entries = audit::page(ctx, access, from, limit)?;
+    let entries = audit::page(ctx.conn, access.community(), from, limit)?;
     let account_ids: Vec<&AccountId> =
         entries.iter().filter_map(|entry| entry.account_id.as_ref()).collect();
     let names_by_account: HashMap<AccountId, String> =
@@ -90,5 +89,5 @@ fn list_object_ids<T: Id>(entries: &[Entry], action_part: &str) -> Vec<T> {
 
 /// How many entries the log of the caller's community has.
 pub fn count(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<i64> {
-    Ok(yepiao_store::accounts::audit::count_entries(ctx.conn, access.community())?)
+    Ok(audit::count_entries(ctx.conn, access.community())?)
 }

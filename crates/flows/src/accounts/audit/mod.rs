@@ -138,16 +138,6 @@ pub fn record_in_community(
     record(ctx, access.community(), Some(&access.caller().account), action, object, details)
 }
 
-/// Returns the entries of the caller's community, starting at entry number `from`.
-pub fn page(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    from: i64,
-    limit: i64,
-) -> Result<Vec<Entry>> {
-    Ok(audit::page(ctx.conn, access.community(), from, limit)?)
-}
-
 /// The result of checking one chain.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ChainStatus {

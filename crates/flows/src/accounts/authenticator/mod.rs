@@ -122,7 +122,7 @@ pub(super) fn check_code(
     let mut app = Authenticator::load(ctx, account)?.ok_or(Refusal::CodeNotNeeded)?;
 
     let verdict = if app.consume_recovery_code(&code) {
-        log(ctx, Some(account), Action::RecoveryCodeUsed, account)?;
+        audit::record_in_service(ctx, Some(account), Action::RecoveryCodeUsed, account, &[])?;
         Ok(())
     } else {
         app.consume_app_code(&code, ctx.now)
@@ -178,7 +178,7 @@ pub fn add(
     authenticator::add(ctx.conn, account, &sealed)?;
 
     session::end_others(ctx, caller)?;
-    log(ctx, Some(account), Action::AuthenticatorAdded, account)?;
+    audit::record_in_service(ctx, Some(account), Action::AuthenticatorAdded, account, &[])?;
     Ok(Ok(codes))
 }
 
@@ -199,7 +199,7 @@ pub fn remove(
     let verdict = check_code(ctx, account, credentials.code)?;
     if verdict.is_ok() {
         authenticator::delete(ctx.conn, account)?;
-        log(ctx, Some(account), Action::AuthenticatorRemoved, account)?;
+        audit::record_in_service(ctx, Some(account), Action::AuthenticatorRemoved, account, &[])?;
     }
     Ok(verdict)
 }
@@ -213,15 +213,6 @@ pub fn remove_lost(ctx: &mut Context<'_>, account: &AccountId) -> Result<bool> {
     }
 
     session::end_all(ctx, account, SessionEndReason::SignedOut)?;
-    log(ctx, None, Action::AuthenticatorRemoved, account)?;
+    audit::record_in_service(ctx, None, Action::AuthenticatorRemoved, account, &[])?;
     Ok(true)
-}
-
-fn log(
-    ctx: &mut Context<'_>,
-    by: Option<&AccountId>,
-    action: Action,
-    account: &AccountId,
-) -> Result<()> {
-    audit::record_in_service(ctx, by, action, account, &[])
 }

@@ -90,14 +90,6 @@ fn find_content(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<Conte
         .transpose()?)
 }
 
-/// The id of the entry that replaces this one.
-pub(crate) fn find_correction(
-    ctx: &mut Context<'_>,
-    id: &BoardEntryId,
-) -> Result<Option<BoardEntryId>> {
-    Ok(board::find_correction(ctx.conn, id)?)
-}
-
 /// Returns an entry. The caller must already have checked that the user may see the community.
 pub fn load_entry(
     ctx: &mut Context<'_>,
@@ -113,7 +105,7 @@ pub fn load_entry(
     {
         content.signature.push_str(&remark);
     }
-    Ok(PostedEntry { row, content, corrected_by: find_correction(ctx, id)? })
+    Ok(PostedEntry { row, content, corrected_by: board::find_correction(ctx.conn, id)? })
 }
 
 /// Returns the exact JSON from which an entry's digest was computed.

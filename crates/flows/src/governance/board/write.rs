@@ -20,8 +20,8 @@ use crate::base::fields::invalid_field;
 use crate::base::limits::MAX_BOARD_ENTRIES_PER_DAY;
 use crate::base::prelude::*;
 use crate::governance::board::{
-    CONTENT_COLUMN, PollNews, PostedEntry, find_correction, list_current_entries,
-    list_financial_accounts, log, poll_news,
+    CONTENT_COLUMN, PollNews, PostedEntry, list_current_entries, list_financial_accounts, log,
+    poll_news,
 };
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::convening::{annexes, polls};
@@ -258,7 +258,7 @@ fn check_correction(
     {
         return Err(Refusal::ResultStays.into());
     }
-    if find_correction(ctx, id)?.is_some() {
+    if board::find_correction(ctx.conn, id)?.is_some() {
         let messages = [
             "这份公告已经更正过，请更正最新的那一份",
             "This notice has already been corrected. Correct the latest version instead",

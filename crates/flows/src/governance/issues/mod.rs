@@ -148,18 +148,13 @@ fn load_today(ctx: &mut Context<'_>, community_id: &CommunityId) -> Result<Date>
     communities::local_date(&community, ctx.now)
 }
 
-/// Selects the objections to `list`, or the community's general issues if `list` is `None`.
-fn public_scope(list: Option<&NamedListId>) -> IssueScope<'_> {
-    list.map_or(IssueScope::Community, IssueScope::List)
-}
-
 /// Counts the objections to `list`, or the community's general issues if `list` is `None`.
 pub fn count_issues(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     list: Option<&NamedListId>,
 ) -> Result<IssueCount> {
-    count_in_scope(ctx, community, public_scope(list))
+    count_in_scope(ctx, community, list.map_or(IssueScope::Community, IssueScope::List))
 }
 
 fn count_in_scope(

@@ -4,6 +4,7 @@
 use std::collections::HashMap;
 
 use yepiao_assembly::list::Purpose;
+use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::mention::Person;
 use yepiao_store::governance::named_list::{self, CommentRow};
 
@@ -14,6 +15,7 @@ use crate::base::statement;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::{NamedList, lines, trace};
 use crate::governance::take_downs;
+use crate::owners::messages::Topic;
 
 const ANSWER_COLUMN: &str = "list_comments.answer";
 const MAX_ANSWER_LEN: usize = 1_000;
@@ -173,7 +175,7 @@ pub fn answer_comment(
     if let Some(earlier) = &comment.answer {
         take_downs::keep_replaced_answer(ctx, access, list, number, earlier, &answer)?;
     } else {
-        trace::notify_of_answer(ctx, list, &author_keys)?;
+        trace::notify_holders(ctx, list, &author_keys, Topic::Decision(Decision::IssueAnswered))?;
     }
 
     named_list::set_answer(ctx.conn, &comment.row.id, &column::to_json(ANSWER_COLUMN, &answer)?)?;

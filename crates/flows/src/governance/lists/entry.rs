@@ -189,7 +189,7 @@ pub fn enter_line(
     if append_outcome.is_new {
         let details = [("line", append_outcome.id.as_str().into())];
         trace::log_action(ctx, access, list, Action::LineEntered, &details)?;
-        is_owner_notified = trace::notify_owner(ctx, list, voter)?;
+        is_owner_notified = trace::notify_holders(ctx, list, &voter.holders, trace::LINE_ENTERED)?;
     }
 
     let ranked_lines = lines::load_responses_by_voter(ctx, list, &electorate, position)?;

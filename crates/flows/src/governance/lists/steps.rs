@@ -121,17 +121,7 @@ pub(crate) fn mark_published(
 }
 
 /// Marks an open list as closed, and stores its final totals, its table and its signed tally.
-pub(crate) fn store_final_result(
-    ctx: &mut Context<'_>,
-    list: &mut NamedList,
-    electorate: &Electorate,
-) -> Result<()> {
-    let ranked_lines = lines::load_ranked_responses(ctx, list, electorate)?;
-    store_counted_result(ctx, list, electorate, &ranked_lines)
-}
-
-/// Like [`store_final_result`], for responses that are already loaded.
-pub(super) fn store_counted_result(
+pub(crate) fn store_counted_result(
     ctx: &mut Context<'_>,
     list: &mut NamedList,
     electorate: &Electorate,

@@ -9,7 +9,6 @@ use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::base::prelude::*;
 use crate::governance::lists::NamedList;
-use crate::governance::lists::voters::ListVoter;
 use crate::owners::messages::{self, NewMessage, Topic};
 use crate::owners::{rolls, sms_holds};
 
@@ -27,7 +26,8 @@ pub(crate) fn log_action(
     audit::record_in_community(ctx, access, action, &list.row.id, details)
 }
 
-const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
+/// Says that somebody entered a response for an owner, so that they can notice a forgery.
+pub(super) const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
 
 /// Whether the SMS about an entered response can be sent now. The SMS provider may not have
 /// approved its template yet.
@@ -36,26 +36,8 @@ pub fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
         && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
 }
 
-/// Sends an SMS to each of a voter's right holders, saying that somebody entered a response for
-/// them, so that they can notice a forgery. Returns whether any SMS was queued.
-pub(crate) fn notify_owner(
-    ctx: &mut Context<'_>,
-    list: &NamedList,
-    voter: &ListVoter,
-) -> Result<bool> {
-    notify_holders(ctx, list, &voter.holders, LINE_ENTERED)
-}
-
-/// Notifies a comment's authors that it has been answered.
-pub(super) fn notify_of_answer(
-    ctx: &mut Context<'_>,
-    list: &NamedList,
-    authors: &[OwnerId],
-) -> Result<()> {
-    notify_holders(ctx, list, authors, Topic::Decision(Decision::IssueAnswered)).map(drop)
-}
-
-fn notify_holders(
+/// Sends an SMS to each of these right holders. Returns whether any was queued.
+pub(super) fn notify_holders(
     ctx: &mut Context<'_>,
     list: &NamedList,
     holders: &[OwnerId],

@@ -17,7 +17,7 @@ use yepiao_store::governance::petition::{self, PetitionRow};
 
 use crate::accounts::communities;
 use crate::base::prelude::*;
-use crate::governance::lists::lines::{Evidence, RankedLine};
+use crate::governance::lists::lines::{Evidence, RankedLine, load_ranked_responses};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{steps, trace};
 use crate::governance::petitions::directory::PhoneDirectory;
@@ -368,7 +368,8 @@ pub fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Resul
     } else {
         build_declared_electorate(ctx, petition)?
     };
-    steps::store_final_result(ctx, &mut petition.list, &electorate)?;
+    let ranked_lines = load_ranked_responses(ctx, &petition.list, &electorate)?;
+    steps::store_counted_result(ctx, &mut petition.list, &electorate, &ranked_lines)?;
 
     // Restore the total of all owners. Closing the list replaced it with the sum of its voters,
     // which without a roll are only the signers.

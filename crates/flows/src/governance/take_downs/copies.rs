@@ -46,7 +46,7 @@ pub struct RetainedCopy {
     pub readers: Vec<(AccountId, Timestamp)>,
 }
 
-fn seal(ctx: &mut Context<'_>, id: &TakeDownId, copy: &RetainedCopy) -> Result<()> {
+pub(super) fn seal(ctx: &mut Context<'_>, id: &TakeDownId, copy: &RetainedCopy) -> Result<()> {
     let sealed_copy = ctx.vault.seal_json(ctx.rng, StorageLocation(COPY_COLUMN, id), copy)?;
     Ok(take_down::set_copy(ctx.conn, id, &sealed_copy)?)
 }
@@ -56,15 +56,6 @@ pub(super) fn open(ctx: &mut Context<'_>, id: &TakeDownId) -> Result<RetainedCop
     let sealed_copy = take_down::find_copy(ctx.conn, id)?.ok_or(Refusal::Erased)?;
     let copy = ctx.vault.open_json(StorageLocation(COPY_COLUMN, id), &sealed_copy)?;
     Ok(copy)
-}
-
-pub(super) fn seal_new(
-    ctx: &mut Context<'_>,
-    id: &TakeDownId,
-    original: Original,
-    reason: &str,
-) -> Result<()> {
-    seal(ctx, id, &RetainedCopy { original, reason: reason.to_owned(), readers: Vec::new() })
 }
 
 /// A supervisor who is also on the committee learns nothing about petitions.

@@ -106,7 +106,9 @@ impl<'a> Moderator<'a> {
             undone_by: None,
         };
         take_down::add(ctx.conn, &row)?;
-        copies::seal_new(ctx, &row.id, original, &self.reason)
+        let copy =
+            copies::RetainedCopy { original, reason: self.reason.clone(), readers: Vec::new() };
+        copies::seal(ctx, &row.id, &copy)
     }
 
     /// Writes the audit entry for a list or a comment. Board entries and replies have their own

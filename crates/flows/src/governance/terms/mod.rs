@@ -36,6 +36,7 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::rules::{DayUnit, Period};
 use yepiao_store::accounts::community;
+use yepiao_store::governance::board::find_correction;
 use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId};
 
 use crate::accounts::committee::load_law_and_today;
@@ -73,7 +74,7 @@ fn post_announcement(
 
     // An entry can be corrected only once, and staff may already have corrected this one manually.
     let corrects = match corrects {
-        Some(id) => board::find_correction(ctx, &id)?.is_none().then_some(id),
+        Some(id) => find_correction(ctx.conn, &id)?.is_none().then_some(id),
         None => None,
     };
 

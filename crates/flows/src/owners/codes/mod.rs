@@ -111,7 +111,7 @@ const fn code_use(purpose: Purpose) -> CodeUse {
 
 /// The kind of caller that requests a code. Anonymous visitors share limits that anyone can use up.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Requester {
+pub(super) enum Requester {
     Visitor,
     /// A browser that remembers the owner. See [`remembered`].
     RememberedOwner,
@@ -171,7 +171,7 @@ pub fn send(
     scope: CodeScope<'_>,
     phone: Option<&str>,
 ) -> Result<SentCode, Error> {
-    Ok(send_from_share(ctx, scope, phone, budget_share(scope.purpose), Requester::Visitor)?.0)
+    send_or_resend(ctx, scope, None, phone, Requester::Visitor)
 }
 
 /// Sends a code to a number that the visitor at `address` entered. The roll is not involved, so it
@@ -193,6 +193,22 @@ pub(crate) fn send_to_typed_number(
     if is_queued {
         sms_budget::count_address(ctx, address)?;
     }
+    Ok(sent)
+}
+
+/// Sends a code, or the second code of the request with this `challenge`.
+pub(super) fn send_or_resend(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    challenge: Option<&str>,
+    phone: Option<&str>,
+    requester: Requester,
+) -> Result<SentCode, Error> {
+    if let Some(challenge) = challenge {
+        return resend(ctx, scope, challenge, phone, requester);
+    }
+
+    let (sent, _) = send_from_share(ctx, scope, phone, budget_share(scope.purpose), requester)?;
     Ok(sent)
 }
 
@@ -255,23 +271,9 @@ pub fn delete_expired(ctx: &mut Context<'_>) -> Result<(), Error> {
     Ok(code::delete_old_counters(ctx.conn, ctx.now - TimeDelta::days(1))?)
 }
 
-/// Keeps a rate limit that was reached by a fast clock from lasting until that date.
-pub(crate) fn restart_future_periods(ctx: &mut Context<'_>) -> Result<(), Error> {
-    Ok(code::restart_future_periods(ctx.conn, ctx.now)?)
-}
-
 /// Sends a second code for the same request. This is allowed once, at least a minute later. The
 /// expiry does not change.
-pub(crate) fn resend(
-    ctx: &mut Context<'_>,
-    scope: CodeScope<'_>,
-    challenge: &str,
-    phone: Option<&str>,
-) -> Result<SentCode, Error> {
-    resend_for(ctx, scope, challenge, phone, Requester::Visitor)
-}
-
-fn resend_for(
+fn resend(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
     challenge: &str,

@@ -7,28 +7,12 @@
 use yepiao_store::owners::code;
 
 use super::{
-    CodeScope, MAX_DAILY_CODES_WITHOUT_SLIP, MAX_SEND_DELAY, Requester, SentCode, budget_share,
-    derive_phone_key, load_community, read_send_times, resend_for, send_from_share,
+    CodeScope, MAX_DAILY_CODES_WITHOUT_SLIP, MAX_SEND_DELAY, budget_share, derive_phone_key,
+    load_community, read_send_times,
 };
 use crate::base::prelude::*;
 use crate::owners::send_times::next_turn;
 use crate::owners::sms_budget;
-
-/// Sends a code, or the second code of the request with this `challenge`.
-pub(in crate::owners) fn send(
-    ctx: &mut Context<'_>,
-    scope: CodeScope<'_>,
-    challenge: Option<&str>,
-    phone: Option<&str>,
-) -> Result<SentCode> {
-    let requester = Requester::RememberedOwner;
-    if let Some(challenge) = challenge {
-        return resend_for(ctx, scope, challenge, phone, requester);
-    }
-
-    let (sent, _) = send_from_share(ctx, scope, phone, budget_share(scope.purpose), requester)?;
-    Ok(sent)
-}
 
 /// Whether today's SMS quota allows another code.
 pub(in crate::owners) fn has_budget(ctx: &mut Context<'_>, scope: CodeScope<'_>) -> Result<bool> {

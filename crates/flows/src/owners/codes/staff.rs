@@ -238,7 +238,3 @@ pub fn reserve_reset_notice(
     sms_budget::spend(ctx, share)?;
     Ok(Some(phone))
 }
-
-pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(staff_code::delete_expired(ctx.conn, ctx.now)?)
-}

@@ -87,7 +87,7 @@ impl Fixture {
     }
 
     fn resend(&mut self, sent: &SentCode, phone: Option<&str>) -> Result<SentCode, Error> {
-        self.in_transaction(|work| resend(work, *SCOPE, &sent.challenge, phone))
+        self.in_transaction(|work| resend(work, *SCOPE, &sent.challenge, phone, Requester::Visitor))
     }
 
     fn check(&mut self, scope: CodeScope<'_>, sent: &SentCode, input: &str) -> Result<(), Refusal> {

@@ -12,10 +12,10 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use yepiao_assembly::list::Purpose;
 use yepiao_store::StoreError;
-use yepiao_store::accounts::community;
+use yepiao_store::accounts::{community, known_browser, staff_code};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
-use yepiao_store::owners::{claim, roll, roll_import};
+use yepiao_store::owners::{claim, code, roll, roll_import};
 pub use yepiao_store::upkeep::erasure::Kind;
 use yepiao_store::upkeep::erasure::{self, Erasure};
 use yepiao_store::upkeep::{task, wipe};
@@ -23,7 +23,7 @@ use yepiao_store::voting::{poll, voter};
 
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::accounts::{community_rules, idempotency, known_browsers, sign_in_log};
+use crate::accounts::{community_rules, idempotency, sign_in_log};
 use crate::base::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
     add_days, add_years,
@@ -314,11 +314,11 @@ fn erase_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
 /// Deletes expired codes, known browsers, logged sign-ins and stored replies.
 pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
     codes::delete_expired(ctx)?;
-    codes::restart_future_periods(ctx)?;
-    codes::staff::delete_expired(ctx)?;
+    code::restart_future_periods(ctx.conn, ctx.now)?;
+    staff_code::delete_expired(ctx.conn, ctx.now)?;
     identity_checks::delete_expired(ctx)?;
     claims::discard_abandoned(ctx)?;
-    known_browsers::delete_expired(ctx)?;
+    known_browser::delete_expired(ctx.conn, ctx.now)?;
     sign_in_log::delete_expired(ctx)?;
     idempotency::delete_expired(ctx)
 }
