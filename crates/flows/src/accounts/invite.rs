@@ -47,55 +47,31 @@ pub struct InvitationLink {
     pub expires_at: Timestamp,
 }
 
-struct NewLink<'d> {
-    community: Option<&'d CommunityId>,
-    office: Option<&'d OfficeId>,
-    role: Grant,
-    account: Option<&'d AccountId>,
-    buildings: String,
-    property_staff: bool,
-    invited_by: Option<&'d AccountId>,
-    name: Option<String>,
-    ttl_days: i64,
-}
-
-impl<'d> NewLink<'d> {
-    fn new(role: Grant, invited_by: Option<&'d AccountId>) -> Self {
-        Self {
-            community: None,
-            office: None,
-            role,
-            account: None,
-            buildings: "[]".into(),
-            property_staff: false,
-            invited_by,
-            name: None,
-            ttl_days: ROLE_LINK_TTL_DAYS,
-        }
+/// A link for no community, office or account. [`create_link`] adds its secret.
+fn draft_link(ctx: &mut Context<'_>, role: Grant, invited_by: Option<&AccountId>) -> Invitation {
+    Invitation {
+        id: ctx.new_id(),
+        digest: String::new(),
+        community_id: None,
+        role,
+        account_id: None,
+        buildings: "[]".into(),
+        property_staff: false,
+        invited_by: invited_by.cloned(),
+        created_at: ctx.now,
+        expires_at: ctx.now + TimeDelta::days(ROLE_LINK_TTL_DAYS),
+        ended: None,
+        name: None,
+        office_id: None,
+        poll_id: None,
     }
 }
 
-fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLink> {
+fn create_link(ctx: &mut Context<'_>, draft: Invitation) -> Result<InvitationLink> {
     let secret = token::generate(ctx.rng);
-    let expires_at = ctx.now + TimeDelta::days(draft.ttl_days);
-    let row = Invitation {
-        id: ctx.new_id(),
-        digest: token::sha256_hex(&secret),
-        community_id: draft.community.cloned(),
-        role: draft.role,
-        account_id: draft.account.cloned(),
-        buildings: draft.buildings,
-        property_staff: draft.property_staff,
-        invited_by: draft.invited_by.cloned(),
-        created_at: ctx.now,
-        expires_at,
-        ended: None,
-        name: draft.name,
-        office_id: draft.office.cloned(),
-        poll_id: None,
-    };
+    let row = Invitation { digest: token::sha256_hex(&secret), ..draft };
     invitation::add(ctx.conn, &row)?;
-    Ok(InvitationLink { id: row.id, secret, expires_at })
+    Ok(InvitationLink { id: row.id, secret, expires_at: row.expires_at })
 }
 
 pub fn create_for_role(
@@ -116,8 +92,7 @@ pub fn create_for_role(
         }
     }
 
-    let link = create_role_link(ctx, access.community(), Some(&access.caller().account), offer)?;
-    Ok(link)
+    create_role_link(ctx, access.community(), Some(&access.caller().account), offer)
 }
 
 pub(crate) fn create_role_link(
@@ -136,12 +111,12 @@ pub(crate) fn create_role_link(
 
     let buildings = column::to_json("invitations.buildings", &buildings)?;
     let name = validate_name(offer.name)?;
-    let draft = NewLink {
-        community: Some(community),
+    let draft = Invitation {
+        community_id: Some(community.clone()),
         buildings,
         property_staff: offer.property_staff,
         name,
-        ..NewLink::new(Grant::Role(offer.role), invited_by)
+        ..draft_link(ctx, Grant::Role(offer.role), invited_by)
     };
     let link = create_link(ctx, draft)?;
 
@@ -171,11 +146,11 @@ pub fn create_for_company(
         return Err(Refusal::BuildingsForCanvassers.into());
     }
 
-    let draft = NewLink {
-        community: Some(access.community()),
+    let draft = Invitation {
+        community_id: Some(access.community().clone()),
         property_staff: true,
         name: validate_name(name)?,
-        ..NewLink::new(Grant::PropertyCompany, Some(&access.caller().account))
+        ..draft_link(ctx, Grant::PropertyCompany, Some(&access.caller().account))
     };
     let link = create_link(ctx, draft)?;
 
@@ -195,10 +170,10 @@ pub fn create_for_office(
 
     let office = &access.office().id;
     let by = Some(&access.caller().account);
-    let draft = NewLink {
-        office: Some(office),
+    let draft = Invitation {
+        office_id: Some(office.clone()),
         name: validate_name(name)?,
-        ..NewLink::new(Grant::Role(Role::Supervisor), by)
+        ..draft_link(ctx, Grant::Role(Role::Supervisor), by)
     };
     let link = create_link(ctx, draft)?;
 
@@ -292,7 +267,7 @@ pub fn create_from_cli(
 ) -> Result<InvitationLink> {
     match (community, role) {
         (None, None) => {
-            let draft = NewLink::new(Grant::Operator, None);
+            let draft = draft_link(ctx, Grant::Operator, None);
             let link = create_link(ctx, draft)?;
 
             let details = [("role", Grant::Operator.as_str().into())];
@@ -380,10 +355,10 @@ fn create_reset_link(
     invitation::withdraw_reset_links(ctx.conn, account_id)?;
     sign_in_log::record(ctx, Some(account_id), SignInEvent::ResetLink, &Origin::default(), None)?;
 
-    let draft = NewLink {
-        account: Some(account_id),
-        ttl_days: RESET_LINK_TTL_DAYS,
-        ..NewLink::new(Grant::Reset, invited_by.map(|caller| &caller.account))
+    let draft = Invitation {
+        account_id: Some(account_id.clone()),
+        expires_at: ctx.now + TimeDelta::days(RESET_LINK_TTL_DAYS),
+        ..draft_link(ctx, Grant::Reset, invited_by.map(|caller| &caller.account))
     };
     create_link(ctx, draft)
 }

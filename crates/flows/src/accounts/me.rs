@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use yepiao_store as store;
+use yepiao_store::accounts::account::Account;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::accounts::{account, company_staff, membership, office};
 
@@ -34,11 +35,14 @@ pub fn get_profile(ctx: &mut Context<'_>, caller: &Caller) -> Result<(Profile, i
 
 pub(super) fn load_profile(ctx: &mut Context<'_>, id: &AccountId) -> Result<(Profile, i64)> {
     let row = account::by_id(ctx.conn, id)?.ok_or(Refusal::SessionEnded)?;
-    let phone = row
-        .phone
-        .map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, id), &sealed))
-        .transpose()?;
+    let phone = open_phone(ctx, &row)?;
     Ok((Profile { name: row.name, phone }, row.version))
+}
+
+/// Decrypts the account's phone number, if it has one.
+pub(crate) fn open_phone(ctx: &Context<'_>, row: &Account) -> Result<Option<Zeroizing<String>>> {
+    let Some(sealed) = &row.phone else { return Ok(None) };
+    Ok(Some(ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &row.id), sealed)?))
 }
 
 /// Replaces the caller's profile. A refused code is returned inside `Ok`, so that the attempt is

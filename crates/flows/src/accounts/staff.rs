@@ -10,9 +10,8 @@ use yepiao_store::base::cursor::StaffCursor;
 
 use crate::accounts::audit::{self, Action, LookupPurpose};
 use crate::accounts::buildings::normalize_buildings;
-use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::roles::Role;
-use crate::accounts::{committee, rehearsal};
+use crate::accounts::{committee, me, rehearsal};
 use crate::base::prelude::*;
 use crate::{CommunityAccess, reactions};
 
@@ -160,8 +159,7 @@ pub fn read_phone(
     let details = [("purpose", purpose.into())];
     audit::record_in_community(ctx, access, Action::LookedAtContact, account, &details)?;
 
-    let Some(sealed) = row.phone else { return Ok(None) };
-    Ok(Some(ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?))
+    me::open_phone(ctx, &row)
 }
 
 /// Canvasser names by building. Building names are spelled as on the roll.

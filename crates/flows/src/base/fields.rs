@@ -211,6 +211,11 @@ pub(crate) fn attach_json_pointer(pointer: String, refusal: Refusal) -> Error {
     }
 }
 
+/// Like [`line()`], for a nested field, which needs a JSON pointer.
+pub(crate) fn line_at(pointer: String, text: &str, max_len: usize) -> Result<String> {
+    line("", text, max_len).map_err(|refusal| attach_json_pointer(pointer, refusal))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

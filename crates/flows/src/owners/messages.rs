@@ -30,8 +30,7 @@ use yepiao_store::owners::sms_count::PETITION_SHARES;
 
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
-use crate::accounts::join::PHONE_COLUMN as ACCOUNT_PHONE;
+use crate::accounts::{communities, me};
 use crate::base::prelude::*;
 use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
@@ -126,14 +125,7 @@ impl<'m> NewMessage<'m> {
 
     /// A reminder to vote, which expires when the voting ends.
     pub const fn reminder(phone: Option<&'m str>, ends_at: Option<Timestamp>) -> Self {
-        Self {
-            kind: Topic::Reminder,
-            phone,
-            values: &[],
-            recipient: None,
-            not_before: Timestamp::EPOCH,
-            expires_at: ends_at,
-        }
+        Self { expires_at: ends_at, ..Self::about(Topic::Reminder, phone) }
     }
 }
 
@@ -353,10 +345,8 @@ pub fn send_test_message(
     access: &CommunityAccess,
 ) -> Result<message::Message> {
     let account_id = &access.caller().account;
-    let sealed = account::by_id(ctx.conn, account_id)?
-        .and_then(|account| account.phone)
-        .ok_or(Refusal::NoPhone)?;
-    let phone = ctx.vault.open_text(StorageLocation(ACCOUNT_PHONE, account_id), &sealed)?;
+    let row = account::by_id(ctx.conn, account_id)?.ok_or(Refusal::NoPhone)?;
+    let phone = me::open_phone(ctx, &row)?.ok_or(Refusal::NoPhone)?;
 
     let payer = stored_bytes::find_payer(ctx.conn, access.community())?;
     let key = ctx.vault.keyed_digest("test_messages", &[payer.as_str()]);

@@ -418,19 +418,14 @@ fn transition(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()
 }
 
 fn delivery_state(row: &Message) -> Result<Delivery> {
-    let failures = u32::try_from(row.failures).unwrap_or(u32::MAX);
+    let failed = u32::try_from(row.failures).unwrap_or(u32::MAX);
+    let at = row.at.as_millis();
     Ok(match (row.state, row.because) {
-        (MessageStatus::Waiting, _) => {
-            Delivery::Waiting { failed: failures, at: row.at.as_millis() }
-        }
-        (MessageStatus::Sending, _) => {
-            Delivery::Sending { failed: failures, since: row.at.as_millis() }
-        }
-        (MessageStatus::Accepted, _) => Delivery::Accepted { at: row.at.as_millis() },
-        (MessageStatus::Delivered, _) => Delivery::Delivered { at: row.at.as_millis() },
-        (MessageStatus::Failed, Some(because)) => {
-            Delivery::Failed { at: row.at.as_millis(), because }
-        }
+        (MessageStatus::Waiting, _) => Delivery::Waiting { failed, at },
+        (MessageStatus::Sending, _) => Delivery::Sending { failed, since: at },
+        (MessageStatus::Accepted, _) => Delivery::Accepted { at },
+        (MessageStatus::Delivered, _) => Delivery::Delivered { at },
+        (MessageStatus::Failed, Some(because)) => Delivery::Failed { at, because },
         _ => return Err(inconsistent(&row.id, "has an unknown state")),
     })
 }

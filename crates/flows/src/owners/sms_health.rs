@@ -238,6 +238,7 @@ pub enum Audience {
 }
 
 /// The status of one-time code delivery.
+#[derive(Default)]
 pub struct Outage {
     is_general: bool,
     /// The templates of codes that the provider refuses.
@@ -259,11 +260,7 @@ impl Outage {
 pub fn read_outage(ctx: &mut Context<'_>, audience: Audience) -> Result<Outage> {
     // A provider that has been removed may have left faults behind.
     if !ctx.sms.is_available() {
-        return Ok(Outage {
-            is_general: false,
-            held_codes: Vec::new(),
-            is_signature_unfiled: false,
-        });
+        return Ok(Outage::default());
     }
 
     let health = read_for(ctx.conn, ctx.now, audience)?;

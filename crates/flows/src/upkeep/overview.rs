@@ -274,22 +274,17 @@ fn load_community_data(
     polls: Vec<Poll>,
 ) -> Result<Vec<CommunityOverviewData>> {
     let mut polls = group_by(polls, |poll| &poll.row.community_id);
-    let mut terms = group_by(overview::newest_terms(ctx.conn, ids)?, |row| &row.community_id);
+    let mut terms = overview::newest_terms(ctx.conn, ids)?;
     let mut petitions =
         group_by(overview::handed_in_petitions(ctx.conn, ids)?, |row| &row.community_id);
     let mut ticks = group_by(overview::list_duty_ticks(ctx.conn, ids)?, |row| &row.community_id);
 
     let mut all_data = Vec::new();
     for id in ids.iter().copied() {
+        let term = terms.extract_if(.., |row| row.community_id == *id).next();
         all_data.push(CommunityOverviewData {
             polls: polls.remove(id).unwrap_or_default(),
-            term: terms
-                .remove(id)
-                .into_iter()
-                .flatten()
-                .next()
-                .map(|row| StoredTerm::open(ctx, row))
-                .transpose()?,
+            term: term.map(|row| StoredTerm::open(ctx, row)).transpose()?,
             petitions: petitions.remove(id).unwrap_or_default(),
             ticks: ticks.remove(id).unwrap_or_default(),
         });
@@ -470,13 +465,10 @@ fn list_deadlines(
 fn find_next_poll_deadline(poll: &Poll, now: Timestamp) -> Result<Option<Deadline>> {
     // The end of a period is exclusive, and usually midnight.
     let last_moment = tasks::backlogs::current_period_end(poll, now).map(Timestamp::just_before);
+    let to_deadline =
+        |kind, day, is_overdue| Deadline { kind, day, is_overdue, poll: Some(poll.row.id.clone()) };
     if let Some(day) = poll.find_expected_start(now) {
-        return Ok(Some(Deadline {
-            kind: DeadlineKind::VotingBegins,
-            day,
-            is_overdue: false,
-            poll: Some(poll.row.id.clone()),
-        }));
+        return Ok(Some(to_deadline(DeadlineKind::VotingBegins, day, false)));
     }
 
     let (kind, at) = match poll.phase() {
@@ -492,10 +484,5 @@ fn find_next_poll_deadline(poll: &Poll, now: Timestamp) -> Result<Option<Deadlin
 
     let Some(at) = at else { return Ok(None) };
     let is_overdue = at + OPENING_GRACE < now;
-    Ok(Some(Deadline {
-        kind,
-        day: polls::local_day(poll, at)?,
-        is_overdue,
-        poll: Some(poll.row.id.clone()),
-    }))
+    Ok(Some(to_deadline(kind, polls::local_day(poll, at)?, is_overdue)))
 }

@@ -7,7 +7,6 @@
 //! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
 //! deleted after a week.
 
-use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
@@ -15,10 +14,9 @@ use yepiao_store::upkeep::wipe;
 
 use crate::accounts::access::{self, CommunityAccess};
 use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
-use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::rehearsal::{MAX_STAFF, add_title_prefix};
 use crate::accounts::roles::Permission;
+use crate::accounts::{communities, me};
 use crate::base::prelude::*;
 use crate::owners::rolls;
 
@@ -64,20 +62,10 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
 
     let rehearsal_access =
         access::authorize(ctx, access.caller(), &rehearsal.id, Permission::ImportRoll)?;
-    let caller_account = &access.caller().account;
-    let sealed_phone = account::by_id(ctx.conn, caller_account)?.and_then(|account| account.phone);
-    let phone = sealed_phone
-        .map(|sealed_phone| {
-            ctx.vault.open_text(StorageLocation(PHONE_COLUMN, caller_account), &sealed_phone)
-        })
-        .transpose()?;
-    rolls::copy_for_rehearsal(
-        ctx,
-        access,
-        &version,
-        &rehearsal_access,
-        phone.as_ref().map(|phone| phone.as_str()),
-    )?;
+    let own_account = access::load_account(ctx, access.caller())?;
+    let phone = me::open_phone(ctx, &own_account)?;
+    let phone = phone.as_deref().map(String::as_str);
+    rolls::copy_for_rehearsal(ctx, access, &version, &rehearsal_access, phone)?;
 
     audit::record_in_community(ctx, access, Action::RehearsalBegun, &rehearsal.id, &[])?;
     audit::record_in_community(

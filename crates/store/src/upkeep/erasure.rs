@@ -21,7 +21,7 @@ column_enum! {
 table! {
     /// An announced or completed erasure of a poll's or a named list's personal data, of a roll
     /// version, or of an import.
-    #[derive(Debug)]
+    #[derive(Debug, PartialEq, Eq)]
     pub struct Erasure in erasures (subject) {
         /// The id of the poll, list, roll or import to erase.
         pub subject: String,

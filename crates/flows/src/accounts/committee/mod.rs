@@ -22,6 +22,7 @@ pub(crate) use roles::{Inviter, find_inviter, is_successor, link_account};
 pub use roles::{hand_over, invite_member, list_leaving_staff, needs_caretaker};
 pub(crate) use running_polls::note_recall_drafts;
 pub use running_polls::{PollPurpose, RunningPoll, list_running_polls};
+use serde_json::Value;
 pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::Term;
@@ -29,6 +30,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::term::{self, TermRow};
 
 use crate::CommunityAccess;
+use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::base::law;
 use crate::base::prelude::*;
@@ -65,6 +67,17 @@ impl StoredTerm {
         term::update(ctx.conn, &self.id, &content)?;
         self.version = self.version.saturating_add(1);
         Ok(())
+    }
+
+    /// Adds an entry about this term to its community's audit log.
+    pub(crate) fn log(
+        &self,
+        ctx: &mut Context<'_>,
+        actor: Option<&AccountId>,
+        action: Action,
+        details: &[(&str, Value)],
+    ) -> Result<()> {
+        audit::record(ctx, &self.community, actor, action, &self.id, details)
     }
 }
 

@@ -531,6 +531,6 @@ pub fn hand_over(
         stored_term.term.caretaker = None;
     }
 
-    audit::record_in_community(ctx, access, Action::TermHandedOver, &stored_term.id, &[])?;
+    stored_term.log(ctx, actor, Action::TermHandedOver, &[])?;
     stored_term.save(ctx)
 }

@@ -62,7 +62,10 @@ fn parse_remainder(row: &BoardEntryRow) -> Result<Option<Remainder>> {
         .transpose()?)
 }
 
-fn parse_figures(row: &BoardEntryRow, content: Option<&str>) -> Result<Option<Remainder>> {
+pub(super) fn parse_figures(
+    row: &BoardEntryRow,
+    content: Option<&str>,
+) -> Result<Option<Remainder>> {
     match content {
         Some(text) => Ok(Some(column::from_json::<Content>(CONTENT_COLUMN, text)?.to_remainder())),
         None => parse_remainder(row),

@@ -13,7 +13,7 @@ use yepiao_store::governance::duty::{self, MeetingPlanRow, PollItemsRow};
 
 use crate::accounts::committee::StoredTerm;
 use crate::base::prelude::*;
-use crate::governance::board::PostedEntry;
+use crate::governance::board::parse_figures;
 use crate::governance::lists::NamedList;
 use crate::voting::convening::documents;
 use crate::voting::convening::polls::signed_result::SignedResult;
@@ -138,15 +138,8 @@ pub(super) fn load_facts(
     }
 
     for (row, text) in duty::list_entries(ctx.conn, &ids)? {
-        let content =
-            text.map(|text| column::from_json("board_entries.content", &text)).transpose()?;
-        let entry = PostedEntry { row, content, corrected_by: None };
-        if let Some(figures) = entry.figures()? {
-            facts
-                .entry(entry.row.community_id.clone())
-                .or_default()
-                .entries
-                .push((entry.row, figures));
+        if let Some(figures) = parse_figures(&row, text.as_deref())? {
+            facts.entry(row.community_id.clone()).or_default().entries.push((row, figures));
         }
     }
 

@@ -28,9 +28,8 @@ use yepiao_store::owners::raiser;
 use yepiao_store::{TextEnum as _, text_enum};
 
 use crate::accounts::access::IssueAccess;
-use crate::accounts::communities;
+use crate::accounts::{committee, communities};
 use crate::base::files::{self, Kind, Owner};
-use crate::base::law;
 use crate::base::prelude::*;
 use crate::base::statement::{Locations, Statement};
 use crate::governance::take_downs::{self, Mark};
@@ -250,9 +249,8 @@ fn find_first_due(
         return Ok(recorded.map_or(due, Date::from));
     }
 
-    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let statutory_deadline = law::of_community(&community)?
-        .due(Duty::AnswerIssue, communities::local_date(&community, row.at)?);
+    let (law, raised_on) = committee::load_law_and_day(ctx, &row.community_id, row.at)?;
+    let statutory_deadline = law.due(Duty::AnswerIssue, raised_on);
     Ok(statutory_deadline.filter(|day| *day < due).unwrap_or(due))
 }
 

@@ -222,7 +222,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
     let mut valid = Vec::new();
     for (index, question) in questions.iter().enumerate() {
         let pointer = format!("/questions/{index}");
-        let text = validate_line(format!("{pointer}/text"), &question.text, MAX_QUESTION_LEN)?;
+        let text = fields::line_at(format!("{pointer}/text"), &question.text, MAX_QUESTION_LEN)?;
         if !(2..=MAX_OPTIONS).contains(&question.options.len()) {
             let messages = [
                 format!("每个问题要有 2 到 {MAX_OPTIONS} 个选项"),
@@ -234,7 +234,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
         let mut options = Vec::new();
         for (position, option) in question.options.iter().enumerate() {
             let pointer = format!("{pointer}/options/{position}");
-            let option = validate_line(pointer.clone(), option, MAX_OPTION_LEN)?;
+            let option = fields::line_at(pointer.clone(), option, MAX_OPTION_LEN)?;
             if options.contains(&option) {
                 return Err(Error::field(
                     pointer,
@@ -249,9 +249,4 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
     }
 
     Ok(valid)
-}
-
-/// Validates a single-line text like [`fields::line`], for a field inside an array.
-fn validate_line(pointer: String, text: &str, max_len: usize) -> Result<String> {
-    fields::line("", text, max_len).map_err(|refusal| fields::attach_json_pointer(pointer, refusal))
 }

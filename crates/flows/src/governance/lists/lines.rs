@@ -143,14 +143,10 @@ impl LineContent {
     }
 
     fn list_petition_marks(&self) -> impl Iterator<Item = LineMark> {
-        let (is_changed, is_again) = self
-            .petition_note
-            .as_ref()
-            .map_or((false, false), |note| (note.is_from_changed_number, note.is_entered_again));
-        is_changed
-            .then_some(LineMark::ChangedNumber)
-            .into_iter()
-            .chain(is_again.then_some(LineMark::EnteredAgain))
+        self.petition_note.iter().flat_map(|note| {
+            let changed = note.is_from_changed_number.then_some(LineMark::ChangedNumber);
+            changed.into_iter().chain(note.is_entered_again.then_some(LineMark::EnteredAgain))
+        })
     }
 }
 

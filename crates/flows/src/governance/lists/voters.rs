@@ -18,6 +18,7 @@ use crate::owners::rolls;
 use crate::owners::rolls::lookup::{self, VoterCriteria};
 
 /// A voter of a list.
+#[derive(Default)]
 pub struct ListVoter {
     /// A keyed digest of the right holders. Unlike a voter's number, it is the same in every
     /// version of the roll.
@@ -45,10 +46,10 @@ impl ListVoter {
     }
 }
 
-fn sum_voters<'v>(voters: impl IntoIterator<Item = &'v ListVoter>) -> Result<Weight> {
-    let sum = voters
-        .into_iter()
-        .try_fold(Weight::ZERO, |sum, voter| sum.plus(Weight { people: 1, area: voter.area }));
+/// Adds up voters, given the area of each.
+pub(crate) fn sum_voters(areas: impl IntoIterator<Item = u64>) -> Result<Weight> {
+    let sum =
+        areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
     Ok(sum.ok_or(InternalError::Bug("a consultation's voters exceed the maximum weight"))?)
 }
 
@@ -147,7 +148,7 @@ impl Electorate {
             });
         }
 
-        let total = sum_voters(&voters)?;
+        let total = sum_voters(voters.iter().map(|voter| voter.area))?;
         Ok(Self::new(Some(version.to_owned()), voters, total))
     }
 
@@ -227,7 +228,7 @@ impl Electorate {
                     && (same.key == voter.key || same.includes_any(&voter.holders, &voter.names))
             };
             match position.and_then(|position| other.voters.get(position)).filter(is_same) {
-                None => missing.push(voter),
+                None => missing.push(voter.area),
                 Some(same) if same.names != voter.names => renamed = renamed.saturating_add(1),
                 Some(_) => {}
             }

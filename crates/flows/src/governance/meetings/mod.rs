@@ -17,7 +17,6 @@ use yepiao_store::voting::count;
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, communities};
-use crate::base::law;
 use crate::base::prelude::*;
 use crate::governance::board::NewEntry;
 
@@ -39,11 +38,8 @@ pub struct LawAndDate {
 }
 
 pub fn load_law_and_date(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<LawAndDate> {
-    let community = communities::get(ctx, access)?;
-    Ok(LawAndDate {
-        today: communities::local_date(&community, ctx.now)?,
-        law: law::of_community(&community)?,
-    })
+    let (law, today) = committee::load_law_and_today(ctx, access.community())?;
+    Ok(LawAndDate { today, law })
 }
 
 pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {

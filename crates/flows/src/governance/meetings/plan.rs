@@ -88,13 +88,8 @@ fn validate_plan(
     }
     let mut agenda = Vec::new();
     for (index, item) in input.agenda.iter().enumerate() {
-        agenda.push(
-            fields::line("agenda", item, MAX_ITEM_LEN)
-                .map(|item| strip_numbering(&item).to_owned())
-                .map_err(|refusal| {
-                    fields::attach_json_pointer(format!("/agenda/{index}"), refusal)
-                })?,
-        );
+        let item = fields::line_at(format!("/agenda/{index}"), item, MAX_ITEM_LEN)?;
+        agenda.push(strip_numbering(&item).to_owned());
     }
 
     let demanded_on = input

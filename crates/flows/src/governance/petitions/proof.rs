@@ -78,10 +78,8 @@ pub(super) fn build_declared_voter(
         key: derive_signer_key(ctx, petition, source),
         units: vec![flat::read_declared(&identity.unit)],
         names: vec![typed::name(&identity.name)],
-        masked_name: String::new(),
-        is_owner_unknown: false,
-        holders: Vec::new(),
         area,
+        ..ListVoter::default()
     }
 }
 

@@ -161,12 +161,6 @@ pub fn list_doubtful_withdrawals(
     Ok(lines)
 }
 
-pub(crate) fn sum_people_and_area(areas: impl IntoIterator<Item = u64>) -> Result<Weight> {
-    let sum =
-        areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
-    Ok(sum.ok_or(InternalError::Bug("a petition's signers exceed the maximum weight"))?)
-}
-
 /// The number of signers and their total area.
 pub fn count_signers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Weight> {
     match &petition.list.figures.totals {
@@ -181,10 +175,8 @@ pub(super) fn to_voter(line: &RankedLine) -> ListVoter {
         key: line.row.voter.clone(),
         units: line.content.units.clone(),
         names: line.content.names.clone(),
-        masked_name: String::new(),
-        is_owner_unknown: false,
-        holders: Vec::new(),
         area: line.content.area,
+        ..ListVoter::default()
     }
 }
 

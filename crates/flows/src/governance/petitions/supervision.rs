@@ -11,8 +11,8 @@ use yepiao_store::ids::{CommunityId, NamedListId};
 use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::governance::lists::lines::RankedLine;
-use crate::governance::lists::voters::Electorate;
-use crate::governance::petitions::{self, Petition, signatures};
+use crate::governance::lists::voters::{Electorate, sum_voters};
+use crate::governance::petitions::{self, Petition};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
@@ -90,7 +90,7 @@ pub fn check_against_roll(
         voters.extend(voter.map(|(position, voter)| (position, voter.area)));
     }
 
-    let signed_weight = signatures::sum_people_and_area(voters.into_iter().map(|(_, area)| area))?;
+    let signed_weight = sum_voters(voters.into_iter().map(|(_, area)| area))?;
     Ok(Some(RollComparison { is_on_roll, signed: signed_weight, entitled: electorate.total }))
 }
 

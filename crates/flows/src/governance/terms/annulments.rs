@@ -41,7 +41,7 @@ pub(crate) fn follow_annulment(
         return Ok(());
     }
     let community = &poll.row.community_id;
-    let (law, today) = load_law_and_today(ctx, community)?;
+    let (_, today) = load_law_and_today(ctx, community)?;
     let actor = Some(people.second().account());
 
     for &item in items {
@@ -54,11 +54,8 @@ pub(crate) fn follow_annulment(
 
         let text =
             format!("《{}》：{change}\n登记人：{}。", poll.row.title, people.names().join("、"));
-        let announcement = Announcement {
-            title_and_text: ("业主委员会变动公告".to_owned(), text),
-            days: law.members_notice_days.value,
-            corrects: None,
-        };
+        let title_and_text = ("业主委员会变动公告".to_owned(), text);
+        let announcement = Announcement { title_and_text, ..Announcement::default() };
         announce_change(ctx, poll, item, actor, announcement)?;
     }
     Ok(())

@@ -15,7 +15,7 @@ use yepiao_store::governance::term;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::poll_step;
 
-use crate::accounts::audit::{self, Action};
+use crate::accounts::audit::Action;
 use crate::accounts::committee::{
     StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current,
 };
@@ -145,7 +145,7 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         term.min_members = Some(election.committee(poll.rules.rules(), Formation::Minimum).least);
         let stored_term = insert_term(ctx, community, current_term, term)?;
         let details = [("poll", id.as_str().into())];
-        audit::record(ctx, community, None, Action::TermBegun, &stored_term.id, &details)?;
+        stored_term.log(ctx, None, Action::TermBegun, &details)?;
     } else if let Some(stored_term) =
         current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies)
     {

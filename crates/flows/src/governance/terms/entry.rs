@@ -10,7 +10,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::owners::roll;
 
-use crate::accounts::audit::{self, Action};
+use crate::accounts::audit::Action;
 use crate::accounts::committee::{
     StoredTerm, guards, insert_term, load_law_and_today, lock_current, roles, sides,
 };
@@ -76,8 +76,7 @@ fn build_member(
     new_member: &NewMember,
     others: &[Member],
 ) -> Result<Member> {
-    let name = fields::line("name", &new_member.name, MAX_NAME_LEN)
-        .map_err(|refusal| fields::attach_json_pointer(format!("{pointer}/name"), refusal))?;
+    let name = fields::line_at(format!("{pointer}/name"), &new_member.name, MAX_NAME_LEN)?;
 
     if others.iter().any(|other| other.left_on().is_none() && other.name == name) {
         let messages = [
@@ -123,12 +122,8 @@ pub(super) fn announce_members(
     by: &AccountId,
     term: &mut Term,
 ) -> Result<()> {
-    let (law, _) = load_law_and_today(ctx, community)?;
-    let announcement = Announcement {
-        title_and_text: notices::describe_members(term),
-        days: law.members_notice_days.value,
-        corrects: None,
-    };
+    let title_and_text = notices::describe_members(term);
+    let announcement = Announcement { title_and_text, ..Announcement::default() };
     term.notice = Some(post_announcement(ctx, community, Some(by), announcement)?.into());
     Ok(())
 }
@@ -236,7 +231,7 @@ pub(super) fn begin_term(
 
     announce_members(ctx, community, by, &mut term)?;
     let stored_term = insert_term(ctx, community, previous_term, term)?;
-    audit::record(ctx, community, Some(by), Action::TermBegun, &stored_term.id, &[])?;
+    stored_term.log(ctx, Some(by), Action::TermBegun, &[])?;
     Ok(stored_term)
 }
 
@@ -252,7 +247,7 @@ fn follow_change(
         announce_members(ctx, &stored_term.community, by, &mut stored_term.term)?;
     }
     roles::sync_roles_with_offices(ctx, stored_term, Some(by))?;
-    audit::record(ctx, &stored_term.community, Some(by), Action::TermChanged, &stored_term.id, &[])
+    stored_term.log(ctx, Some(by), Action::TermChanged, &[])
 }
 
 /// Sets a term's dates, director and deputy directors.

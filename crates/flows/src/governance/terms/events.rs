@@ -6,7 +6,7 @@ use yepiao_assembly::term::proposal::Change;
 use yepiao_assembly::term::{Event, EventKind, Term, TermError, notices};
 use yepiao_store::ids::{AccountId, BoardEntryId};
 
-use crate::accounts::audit::{self, Action};
+use crate::accounts::audit::Action;
 use crate::accounts::committee::suspension::{self, Annulment};
 use crate::accounts::committee::{StoredTerm, load_law_and_today, roles};
 use crate::governance::terms::proposals::{Submission, submit};
@@ -72,18 +72,10 @@ fn announce_event(
 ) -> Result<()> {
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let name = stored_term.term.find_member(&event.member).map_or("", |member| &member.name);
-    let days = if event.kind == EventKind::SteppedIn {
-        &law.alternate_notice_days
-    } else {
-        &law.members_notice_days
-    };
+    let days = (event.kind == EventKind::SteppedIn).then_some(law.alternate_notice_days.value);
     let title_and_text = notices::describe_event(&stored_term.term, law, name, event, today);
-    let notice = post_announcement(
-        ctx,
-        &stored_term.community,
-        actor,
-        Announcement { title_and_text, days: days.value, corrects: None },
-    )?;
+    let announcement = Announcement { title_and_text, days, corrects: None };
+    let notice = post_announcement(ctx, &stored_term.community, actor, announcement)?;
     stored_term.term.set_notice(&event.id, &notice);
 
     let kind: &str = event.kind.into();
@@ -92,14 +84,7 @@ fn announce_event(
         ("event", event.id.as_str().into()),
         ("change", if event.kind.is_departure() { "left" } else { kind }.into()),
     ];
-    audit::record(
-        ctx,
-        &stored_term.community,
-        actor,
-        Action::TermEventRecorded,
-        &stored_term.id,
-        &details,
-    )
+    stored_term.log(ctx, actor, Action::TermEventRecorded, &details)
 }
 
 /// Builds a manually entered event. `day` defaults to today.
@@ -190,7 +175,6 @@ fn retract_event(
     actor: Option<&AccountId>,
     event: &Event,
 ) -> Result<()> {
-    let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
     let member = stored_term.term.find_member_mut(&event.member);
     let name = member.map_or_default(|member| member.name.clone());
     if event.kind == EventKind::SoldFlat {
@@ -198,20 +182,10 @@ fn retract_event(
     }
 
     let title_and_text = notices::describe_withdrawal(&stored_term.term, &name, event);
-    let correction = Announcement {
-        title_and_text,
-        days: law.members_notice_days.value,
-        corrects: event.notice.as_ref().map(BoardEntryId::new),
-    };
+    let corrects = event.notice.as_ref().map(BoardEntryId::new);
+    let correction = Announcement { title_and_text, days: None, corrects };
     post_announcement(ctx, &stored_term.community, actor, correction)?;
 
     let details = [("event", event.id.as_str().into())];
-    audit::record(
-        ctx,
-        &stored_term.community,
-        actor,
-        Action::TermEventWithdrawn,
-        &stored_term.id,
-        &details,
-    )
+    stored_term.log(ctx, actor, Action::TermEventWithdrawn, &details)
 }

@@ -45,10 +45,12 @@ use crate::governance::board::{self, NewEntry};
 use crate::{Context, Error, Result, ResultExt as _};
 
 /// A notice about the committee.
+#[derive(Default)]
 struct Announcement {
     title_and_text: (String, String),
     /// The number of days for which the notice must be displayed.
-    days: u16,
+    /// Replaces the legal display period of a notice about the members.
+    days: Option<u16>,
     /// The id of the earlier notice that this one corrects.
     corrects: Option<BoardEntryId>,
 }
@@ -62,7 +64,8 @@ fn post_announcement(
     announcement: Announcement,
 ) -> Result<BoardEntryId> {
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
-    let (_, today) = load_law_and_today(ctx, community_id)?;
+    let (law, today) = load_law_and_today(ctx, community_id)?;
+    let days = days.unwrap_or(law.members_notice_days.value);
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let rules =
         community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;

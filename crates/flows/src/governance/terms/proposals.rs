@@ -21,7 +21,7 @@ use yepiao_assembly::term::proposal::{Change, Proposal, Side};
 use yepiao_assembly::term::{EventKind, Member, Office, Term, add_years};
 use yepiao_store::ids::{AccountId, CommunityId};
 
-use crate::accounts::audit::{self, Action};
+use crate::accounts::audit::Action;
 use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
@@ -316,13 +316,7 @@ pub(super) fn submit(
         Some(waits_for) => {
             let id = ctx.new_uuid();
             let details = [("proposal", id.as_str().into())];
-            audit::record_in_community(
-                ctx,
-                access,
-                Action::TermProposed,
-                &stored_term.id,
-                &details,
-            )?;
+            stored_term.log(ctx, Some(by), Action::TermProposed, &details)?;
             stored_term.term.propose(Proposal {
                 id,
                 by: by.to_string(),
@@ -416,11 +410,10 @@ pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
     }
 
     let details = [("proposal", id.into())];
-    audit::record_in_community(
+    stored_term.log(
         ctx,
-        access,
+        Some(&access.caller().account),
         Action::TermProposalConfirmed,
-        &stored_term.id,
         &details,
     )?;
 
@@ -443,12 +436,6 @@ pub fn reject_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
     }
 
     let details = [("proposal", id.into())];
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::TermProposalRejected,
-        &stored_term.id,
-        &details,
-    )?;
+    stored_term.log(ctx, Some(&access.caller().account), Action::TermProposalRejected, &details)?;
     stored_term.save(ctx)
 }

@@ -92,12 +92,8 @@ fn announce(
     text: String,
     corrects: Option<BoardEntryId>,
 ) -> Result<BoardEntryId> {
-    let (law, _) = load_law_and_today(ctx, community)?;
-    let announcement = Announcement {
-        title_and_text: (title.to_owned(), text),
-        days: law.members_notice_days.value,
-        corrects,
-    };
+    let announcement =
+        Announcement { title_and_text: (title.to_owned(), text), days: None, corrects };
 
     post_announcement(ctx, community, None, announcement)
 }

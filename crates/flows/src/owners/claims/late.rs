@@ -6,7 +6,7 @@ use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::poll;
 
 use crate::base::prelude::*;
-use crate::base::statement::{Objector, Statement};
+use crate::base::statement::Statement;
 use crate::owners::claims::{PersonalData, address, claimant_name};
 use crate::owners::rolls;
 use crate::{CommunityAccess, reactions};
@@ -111,16 +111,6 @@ pub(crate) fn raise_objection(
 
     // An objection needs contact details, but a claim does not.
     let contact = if person.phone.is_empty() { "没有留电话" } else { person.phone.as_str() };
-    let objector = Objector {
-        name: person.name.to_string(),
-        room: unit.to_string(),
-        contact: contact.to_owned(),
-        flat: None,
-        sign_in: None,
-    };
-    reactions::after_late_claim(
-        ctx,
-        poll,
-        Statement { person: objector, text: Zeroizing::new(text) },
-    )
+    let statement = Statement::new(&person.name, &unit.to_string(), contact, Zeroizing::new(text));
+    reactions::after_late_claim(ctx, poll, statement)
 }

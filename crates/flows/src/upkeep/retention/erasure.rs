@@ -37,7 +37,7 @@ use crate::voting::convening::{annexes, polls};
 use crate::voting::results::{disclosure, objections};
 
 /// The erasure work that is due now in a community.
-#[derive(Default)]
+#[derive(Default, PartialEq, Eq)]
 struct ErasurePlan {
     /// Erasure announcements to withdraw because they are no longer valid.
     to_withdraw: Vec<String>,
@@ -210,23 +210,7 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         return Ok(true);
     }
 
-    let ErasurePlan {
-        to_withdraw: withdraw,
-        to_announce: announce,
-        to_erase: erase,
-        petitions_to_erase,
-        claims_to_postpone: postpone,
-        issues_to_postpone,
-        unused_annexes,
-        id_photos,
-    } = plan_erasure(ctx, community)?;
-
-    let postpones_nothing = postpone.is_empty() && issues_to_postpone.is_empty();
-    let erases_nothing = erase.is_empty()
-        && petitions_to_erase.is_empty()
-        && unused_annexes.is_empty()
-        && id_photos.is_empty();
-    Ok(!(withdraw.is_empty() && announce.is_empty() && erases_nothing && postpones_nothing))
+    Ok(plan_erasure(ctx, community)? != ErasurePlan::default())
 }
 
 /// Announces upcoming erasures in a community and carries out those that are due.
@@ -242,19 +226,12 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         erasure::add(ctx.conn, row)?;
     }
 
+    let postponed_until = add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1));
     for id in &plan.claims_to_postpone {
-        claims::postpone_erasure(
-            ctx,
-            id,
-            add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
-        )?;
+        claims::postpone_erasure(ctx, id, postponed_until)?;
     }
     for (id, _) in &plan.issues_to_postpone {
-        issue::postpone_erasure(
-            ctx.conn,
-            id,
-            add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
-        )?;
+        issue::postpone_erasure(ctx.conn, id, postponed_until)?;
     }
 
     for id in &plan.petitions_to_erase {
@@ -335,6 +312,12 @@ pub struct ScheduledErasure {
     pub due_at: Timestamp,
 }
 
+impl ScheduledErasure {
+    const fn new(kind: Kind, count: i64, due_at: Timestamp) -> Self {
+        Self { kind, poll: None, of_petitions: false, count, due_at }
+    }
+}
+
 /// The announced erasures of the caller's community, the earliest first.
 pub fn list_upcoming_erasures(
     ctx: &mut Context<'_>,
@@ -369,40 +352,22 @@ pub fn list_upcoming_erasures(
         } else {
             let poll =
                 poll::by_id(ctx.conn, &PollId::new(row.subject))?.map(|poll| (poll.id, poll.title));
-            upcoming_erasures.push(ScheduledErasure {
-                kind,
-                poll,
-                of_petitions,
-                count: 1,
-                due_at: row.due_at,
-            });
+            let erasure = ScheduledErasure::new(kind, 1, row.due_at);
+            upcoming_erasures.push(ScheduledErasure { poll, of_petitions, ..erasure });
         }
     }
 
-    if let (count, Some(due_at)) = task::expiring_claim_backlog(
-        ctx.conn,
-        access.community(),
-        add_days(ctx.now, ERASURE_NOTICE_DAYS),
-    )? {
-        upcoming_erasures.push(ScheduledErasure {
-            kind: Kind::Claim,
-            poll: None,
-            of_petitions: false,
-            count,
-            due_at,
-        });
+    let horizon = add_days(ctx.now, ERASURE_NOTICE_DAYS);
+    if let (count, Some(due_at)) =
+        task::expiring_claim_backlog(ctx.conn, access.community(), horizon)?
+    {
+        upcoming_erasures.push(ScheduledErasure::new(Kind::Claim, count, due_at));
     }
 
-    let expiring_issues =
-        issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
+    let expiring_issues = issue::list_expiring(ctx.conn, access.community(), horizon)?;
     if let Some(&(_, due_at)) = expiring_issues.first() {
-        upcoming_erasures.push(ScheduledErasure {
-            kind: Kind::Issue,
-            poll: None,
-            of_petitions: false,
-            count: i64::try_from(expiring_issues.len())?,
-            due_at,
-        });
+        let count = i64::try_from(expiring_issues.len())?;
+        upcoming_erasures.push(ScheduledErasure::new(Kind::Issue, count, due_at));
     }
 
     upcoming_erasures.sort_by_key(|entry| entry.due_at);
