@@ -179,6 +179,16 @@ impl Collector {
             self.0.push(Backlog { kind, count, oldest_at: oldest, due: None });
         }
     }
+
+    /// Adds a backlog whose age is unknown. A condition counts as one task if it holds.
+    fn add_count(&mut self, kind: BacklogKind, count: impl TryInto<i64>) {
+        self.add(kind, (count.try_into().unwrap_or(i64::MAX), None));
+    }
+
+    /// Adds a backlog with one task for each of these times.
+    fn add_times(&mut self, kind: BacklogKind, times: &[Timestamp]) {
+        self.add(kind, (times.len().try_into().unwrap_or(i64::MAX), times.iter().min().copied()));
+    }
 }
 
 /// Whose work is counted.
@@ -285,16 +295,15 @@ fn count_community_backlogs(
 ) -> Result<Vec<Backlog>> {
     let community = access.community();
     let mut tasks = Collector::default();
-    let one_task_if = |is_missing: bool| (i64::from(is_missing), None);
 
     if access.caller().is_operator || access.is_office_staff() {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
-        tasks.add(BacklogKind::ChairMissing, one_task_if(chair_count == 0));
+        tasks.add_count(BacklogKind::ChairMissing, chair_count == 0);
     }
     if scope.covers(access, Permission::ImportRoll) {
         let imports = task::import_backlog(ctx.conn, community)?;
         let roll = rolls::latest(ctx, community)?;
-        tasks.add(BacklogKind::RollMissing, one_task_if(imports.0 == 0 && roll.is_none()));
+        tasks.add_count(BacklogKind::RollMissing, imports.0 == 0 && roll.is_none());
         tasks.add(BacklogKind::Imports, imports);
     }
     if scope.covers(access, Permission::DecideClaims) {
@@ -321,7 +330,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::IssuesNew, new_issues);
         tasks.add(BacklogKind::IssuesOpen, open_issues);
         let held_count = issue::count_with_held_replies(ctx.conn, community)?;
-        tasks.add(BacklogKind::IssueReplies, (held_count, None));
+        tasks.add_count(BacklogKind::IssueReplies, held_count);
     }
 
     let may_edit_term = access.has_permission(Permission::KeepTerm);
@@ -332,26 +341,22 @@ fn count_community_backlogs(
     };
     if let Some(stored_term) = &current_term {
         let proposals = crate::governance::terms::list_open_proposals(ctx, access, stored_term)?;
-        tasks.add(
-            BacklogKind::TermProposals,
-            (i64::try_from(proposals.iter().filter(|open| open.may_confirm).count())?, None),
-        );
+        let own_count = proposals.iter().filter(|open| open.may_confirm).count();
+        tasks.add_count(BacklogKind::TermProposals, own_count);
         let doubt_count = stored_term
             .term
             .members
             .iter()
             .filter(|member| may_edit_term && member.is_in_doubt())
             .count();
-        tasks.add(BacklogKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
+        tasks.add_count(BacklogKind::MembersInDoubt, doubt_count);
     }
 
     if access.roles().contains(&Role::Supervisor) {
         let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;
-        tasks.add(
-            BacklogKind::ManyLooks,
-            (i64::try_from(many_looks.len())?, many_looks.iter().map(|looks| looks.began_at).min()),
-        );
-        tasks.add(BacklogKind::AccountsOutlived, (i64::try_from(outlived.len())?, None));
+        let times: Vec<Timestamp> = many_looks.iter().map(|looks| looks.began_at).collect();
+        tasks.add_times(BacklogKind::ManyLooks, &times);
+        tasks.add_count(BacklogKind::AccountsOutlived, outlived.len());
     }
 
     if scope.covers(access, Permission::Prepare) {
@@ -363,11 +368,9 @@ fn count_community_backlogs(
         );
     }
     if scope.covers(access, Permission::Conduct) {
-        tasks.add(
-            BacklogKind::MemberMissing,
-            one_task_if(current_term.is_none() && is_chair_alone(ctx, community)?),
-        );
-        tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
+        let needs_member = current_term.is_none() && is_chair_alone(ctx, community)?;
+        tasks.add_count(BacklogKind::MemberMissing, needs_member);
+        tasks.add_count(BacklogKind::PollMissing, needs_poll && current_term.is_none());
     }
 
     if access.has_permission(Permission::SeeMessages)
@@ -390,7 +393,7 @@ fn count_community_backlogs(
             due: Some(next_erasure.due_at),
         }));
         let held_since = erasure::find_hold(ctx.conn, community)?.map(|hold| hold.placed_at);
-        tasks.add(BacklogKind::ErasureHeld, (i64::from(held_since.is_some()), held_since));
+        tasks.add_times(BacklogKind::ErasureHeld, held_since.as_slice());
     }
 
     Ok(tasks.0)
@@ -427,12 +430,9 @@ fn load_poll(
 
     let mut tasks = Collector::default();
     if scope.covers(access, Permission::Conduct) {
-        tasks.add(BacklogKind::NextStep, (1, None));
-        tasks.add(BacklogKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
-        tasks.add(
-            BacklogKind::LogUnconfirmed,
-            (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None),
-        );
+        tasks.add_count(BacklogKind::NextStep, 1);
+        tasks.add_count(BacklogKind::RunOff, ties::awaits_run_off(ctx, &poll)?);
+        tasks.add_count(BacklogKind::LogUnconfirmed, restoration::awaits_checkpoint(ctx.conn, id)?);
     }
 
     let mut obligations = Obligations::default();
@@ -443,10 +443,7 @@ fn load_poll(
         opening_blockers = try_opening(ctx, &poll, Actor::Schedule)?.list_blockers();
     }
     if access.has_permission(Permission::Conduct) {
-        tasks.add(
-            BacklogKind::OpeningBlocked,
-            (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None),
-        );
+        tasks.add_count(BacklogKind::OpeningBlocked, opening_blockers.len());
     }
 
     if scope.covers(access, Permission::AnswerObjections) {
@@ -466,10 +463,8 @@ fn load_poll(
         i64::try_from(notices.count()).unwrap_or(i64::MAX)
     };
     if access.has_permission(Permission::Prepare) {
-        tasks.add(
-            BacklogKind::NoticesToWrite,
-            (count(|status| *status == PostingStatus::Unwritten), None),
-        );
+        let unwritten_count = count(|status| *status == PostingStatus::Unwritten);
+        tasks.add_count(BacklogKind::NoticesToWrite, unwritten_count);
         tasks.add(BacklogKind::NoticeDrafts, task::draft_notice_backlog(ctx.conn, id)?);
     }
     if access.has_permission(Permission::PostNotices) {
@@ -484,24 +479,15 @@ fn load_poll(
 
     let is_delivering = matches!(poll.phase(), Phase::Announced | Phase::Open);
     if roles.contains(&Role::Canvasser) && is_delivering {
-        tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
+        tasks.add_count(BacklogKind::Deliveries, count_undelivered_slips(ctx, access, &poll)?);
     }
     if access.has_permission(Permission::DeliverSlips) {
         let times = requests::list_open_times(ctx, access, &poll)?;
-        tasks.add(
-            BacklogKind::VoterRequests,
-            (i64::try_from(times.len())?, times.into_iter().min()),
-        );
+        tasks.add_times(BacklogKind::VoterRequests, &times);
     }
     if access.has_permission(Permission::DeliverSlips) && is_delivering {
         let request_times = visits::pending_request_times(ctx, access, id)?;
-        tasks.add(
-            BacklogKind::HouseholdRequests,
-            (
-                i64::try_from(request_times.len()).unwrap_or(i64::MAX),
-                request_times.into_iter().min(),
-            ),
-        );
+        tasks.add_times(BacklogKind::HouseholdRequests, &request_times);
     }
 
     if roles.contains(&Role::Teller) && poll.phase() == Phase::Closed {

@@ -49,9 +49,6 @@ const TOO_FEW_CANDIDATES: Template = Template {
 };
 
 const NO_CANDIDATES_LEFT: Template = Template {
-    kind: TaskKind::Todo(Todo::FindCandidates),
-    area: Area::Poll,
-    roles: CHAIR,
     stakes: Stakes::Vote,
     title: [
         "候选人都已退出或不能参选，请重新接受报名",
@@ -63,6 +60,7 @@ const NO_CANDIDATES_LEFT: Template = Template {
     ],
     button: ["去退回", "Go back"],
     screen: Screen::Poll(""),
+    ..TOO_FEW_CANDIDATES
 };
 
 const NO_TIED_CANDIDATES_LEFT: Template = Template {
@@ -75,7 +73,6 @@ const NO_TIED_CANDIDATES_LEFT: Template = Template {
         "A revote does not accept new nominations. Cancel it under “Go back or cancel”, and its seats become vacancies",
     ],
     button: ["去取消", "Cancel it"],
-    screen: Screen::Poll(""),
     ..NO_CANDIDATES_LEFT
 };
 

@@ -37,8 +37,6 @@ const REMIND_OWNERS: Template = Template {
 
 const ENTER_LATE_RESPONSES: Template = Template {
     kind: TaskKind::Backlog(BacklogKind::ListsToClose),
-    area: Area::List,
-    roles: GROUP,
     stakes: Stakes::High,
     title: ["《{}》已经截止，还可以补录", "Paper responses can still be entered: {}"],
     hint: [
@@ -47,13 +45,11 @@ const ENTER_LATE_RESPONSES: Template = Template {
          closes automatically",
     ],
     button: ["去查看", "View"],
-    screen: Screen::Community("lists/ID"),
+    ..REMIND_OWNERS
 };
 
 const SEE_RESULT: Template = Template {
     kind: TaskKind::Todo(Todo::ListEnded),
-    area: Area::List,
-    roles: GROUP,
     stakes: Stakes::Nothing,
     title: ["《{}》已经结束", "Closed: {}"],
     hint: [
@@ -61,7 +57,7 @@ const SEE_RESULT: Template = Template {
         "The result is on the notice board, ready to print and post",
     ],
     button: ["看结果", "See the result"],
-    screen: Screen::Community("lists/ID"),
+    ..REMIND_OWNERS
 };
 
 pub(super) fn find_reminder(list: &RunningList, today: Date) -> Option<Task> {

@@ -359,18 +359,14 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&PollId>) -> Task {
     // A duty that follows from a decision outlasts the poll, so its task is not attached to the
     // poll.
     let poll = poll.filter(|_| polls::is_about_result(*duty) || *duty == Duty::FirstMeeting);
-    let (area, roles) = duty_words::assign_duty(*duty);
-    let wording = duty_words::describe_duty(*duty);
+    let task = Task::for_duty(*duty);
     let name = about.as_deref().unwrap_or_default();
 
     let task = Task {
-        about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
+        about: about.clone().filter(|_| !task.title.iter().any(|title| title.contains("{}"))),
         poll: poll.cloned(),
         tickable_duty: open_duty.can_be_ticked().then_some(*duty),
-        ..Task::new(TaskKind::Duty(*duty), area, roles, wording)
-            .with_name(name)
-            .with_subject(subject)
-            .with_deadline(Some(due))
+        ..task.with_name(name).with_subject(subject).with_deadline(Some(due))
     };
     if poll.is_none() || *duty != Duty::FirstMeeting {
         return task;
@@ -410,8 +406,7 @@ fn list_done(
         let member = term.and_then(|StoredTerm { term, .. }| {
             term.find_member(&term.events().iter().find(|event| event.id == subject)?.member)
         });
-        let (area, roles) = duty_words::assign_duty(duty);
-        let task = Task::new(TaskKind::Duty(duty), area, roles, duty_words::describe_duty(duty));
+        let task = Task::for_duty(duty);
         let task = match member {
             Some(member) => task.with_name(&member.name),
             None => task.with_words(["委员", "a member"]),

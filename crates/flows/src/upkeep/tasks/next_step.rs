@@ -415,8 +415,10 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
 /// Returns the task to publish the result, once the votes are counted.
 pub(super) fn build_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Task {
     let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
-    let mut task =
-        words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
+    let mut task = Task::for_duty(Duty::PostResult)
+        .with_stakes(Stakes::High)
+        .with_step(StepAction::PublishResult)
+        .with_deadline(deadline);
     if poll.has_decided_nothing() {
         let words = [
             "没有形成决定，结果也要公布；公布以后可以重新表决。",

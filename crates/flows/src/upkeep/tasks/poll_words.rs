@@ -1,8 +1,6 @@
 //! Templates for a poll's tasks, in chronological order. `ID` in a screen path is a placeholder for
 //! the task's subject.
 
-use yepiao_assembly::duties::Duty;
-
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{
@@ -36,13 +34,11 @@ pub(super) const WRITE_NOTICE: Template = Template {
 
 pub(super) const POST_NOTICE: Template = Template {
     kind: TaskKind::Todo(Todo::PostNotice),
-    area: Area::Poll,
     roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Canvasser],
-    stakes: Stakes::High,
     title: ["张贴《{}》并拍照", "Post and photograph the notice: {}"],
     hint: ["每个位置都要有照片", "Take a photo at each location"],
     button: ["去张贴", "Post"],
-    screen: Screen::Poll("notices/write/ID"),
+    ..WRITE_NOTICE
 };
 
 pub(super) const FINISH_QUESTIONS: Template = Template {
@@ -71,43 +67,31 @@ pub(super) const IMPORT_AGAIN: Template = Template {
 };
 
 pub(super) const DECIDE_OVERLAPS: Template = Template {
-    kind: TaskKind::Todo(Todo::CheckRoll),
-    area: Area::Poll,
-    roles: GROUP,
-    stakes: Stakes::Usual,
     title: ["定下 {} 组房屋怎么算票", "Decide how these flats vote: {}"],
     hint: ["它们的业主有一部分相同", "These flats have some owners in common"],
     button: ["去核对", "Review"],
     screen: Screen::Community("roll/overlaps"),
+    ..IMPORT_AGAIN
 };
 
 pub(super) const COMPLETE_ROLL: Template = Template {
-    kind: TaskKind::Todo(Todo::CheckRoll),
-    area: Area::Poll,
     roles: CHAIR,
-    stakes: Stakes::Usual,
     title: ["核对全小区的总套数和总面积", "Check the roll against the official totals"],
     hint: ["没有登记的房屋也要算在总数里", "Flats whose owners have not registered count too"],
     button: ["去核对", "Check"],
     screen: Screen::Community("roll/totals"),
+    ..IMPORT_AGAIN
 };
 
 pub(super) const CHECK_NAMESAKES: Template = Template {
-    kind: TaskKind::Todo(Todo::CheckRoll),
-    area: Area::Poll,
-    roles: GROUP,
-    stakes: Stakes::Usual,
     title: ["核对 {} 组同名业主", "Check owners with the same name: {}"],
     hint: ["一个人有几套房，也只算一人", "An owner of several flats counts as one person"],
     button: ["去核对", "Check"],
     screen: Screen::Community("roll/namesakes"),
+    ..IMPORT_AGAIN
 };
 
 pub(super) const CORRECT_SCOPE: Template = Template {
-    kind: TaskKind::Todo(Todo::CheckRoll),
-    area: Area::Poll,
-    roles: GROUP,
-    stakes: Stakes::Usual,
     title: ["重新选表决范围", "Update who can vote"],
     hint: [
         "有的楼栋或单元在现在的名册上没有业主",
@@ -115,6 +99,7 @@ pub(super) const CORRECT_SCOPE: Template = Template {
     ],
     button: ["去修改", "Change"],
     screen: Screen::Poll("items/edit"),
+    ..IMPORT_AGAIN
 };
 
 pub(super) const FIND_CANDIDATES: Template = Template {
@@ -158,9 +143,6 @@ pub(super) const OPEN_NOMINATION: Template = Template {
 
 pub(super) const PUBLISH_CANDIDATES: Template = Template {
     kind: TaskKind::Todo(Todo::PublishCandidates),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::High,
     title: ["公布候选人", "Publish the candidates"],
     hint: [
         "报名都已经审查完；名单一公布，就不再收报名",
@@ -168,17 +150,15 @@ pub(super) const PUBLISH_CANDIDATES: Template = Template {
     ],
     button: ["去公布名单", "Publish the list"],
     screen: Screen::Poll("candidates/publish"),
+    ..OPEN_NOMINATION
 };
 
 pub(super) const ANNOUNCE: Template = Template {
     kind: TaskKind::Todo(Todo::Announce),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::High,
     title: ["发布会议公告", "Announce the meeting"],
     hint: ["定下业主投票的时间", "Set the voting dates"],
     button: ["去发布", "Announce"],
-    screen: Screen::Poll(""),
+    ..OPEN_NOMINATION
 };
 
 pub(super) const PUBLISH_NEWER_ROLL: Template = Template {
@@ -191,7 +171,6 @@ pub(super) const PUBLISH_NEWER_ROLL: Template = Template {
         "Another roll has been imported. Under “Go back or cancel”, go back to the draft and publish it",
     ],
     button: ["去退回", "Go back"],
-    screen: Screen::Poll(""),
     ..ANNOUNCE
 };
 
@@ -211,52 +190,40 @@ pub(super) const NAME_TRUSTEES: Template = Template {
 
 pub(super) const LOCK_VOTERS: Template = Template {
     kind: TaskKind::Todo(Todo::LockVoters),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::Vote,
     title: ["锁定名册", "Lock the voter list"],
     hint: ["锁定以后才能印投票通知单", "You can then print the slips"],
     button: ["去锁定", "Lock"],
-    screen: Screen::Poll("opening"),
+    ..NAME_TRUSTEES
 };
 
 pub(super) const MAKE_KEYS: Template = Template {
     kind: TaskKind::Todo(Todo::MakeKeys),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::Vote,
     title: ["请钥匙保管人制作钥匙", "Have the trustees make their keys"],
     hint: [
         "每人用自己的手机或电脑来做；都做完了，才能开始投票",
         "Each trustee uses their own phone or computer. Voting cannot start until they have all finished",
     ],
     button: ["发链接、看进度", "Send links, see progress"],
-    screen: Screen::Poll("opening"),
+    ..NAME_TRUSTEES
 };
 
 pub(super) const MAKE_CREDENTIALS: Template = Template {
     kind: TaskKind::Todo(Todo::MakeCredentials),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::Vote,
     title: ["导入制作方交回的文件", "Import the credential authority's file"],
     hint: ["办好了，才能开始投票", "Voting cannot start without this file"],
     button: ["去导入", "Import"],
-    screen: Screen::Poll("opening"),
+    ..NAME_TRUSTEES
 };
 
 pub(super) const LOCK_OPENING: Template = Template {
     kind: TaskKind::Todo(Todo::LockOpening),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::Vote,
     title: ["把保管人、名册和规则全部锁定", "Lock trustees, voters and rules"],
     hint: [
         "锁定以后谁也改不了；锁定了，才能开始投票",
         "Voting cannot start until they are locked. Nobody can change them afterwards",
     ],
     button: ["去锁定", "Lock"],
-    screen: Screen::Poll("opening"),
+    ..NAME_TRUSTEES
 };
 
 pub(super) const CANCEL_LAPSED: Template = Template {
@@ -284,7 +251,6 @@ pub(super) const COUNT_LAPSED: Template = Template {
         "The start of voting was not recorded, but the ballots in the boxes can still be counted. If none were handed out, cancel the poll under “Go back or cancel”",
     ],
     button: ["去确认", "Confirm"],
-    screen: Screen::Poll(""),
     ..CANCEL_LAPSED
 };
 
@@ -307,7 +273,6 @@ pub(super) const AWAIT_NOTICE: Template = Template {
         "Come back on that day to start voting. The end date stays the same. To start sooner, you must publish a reason",
     ],
     button: ["看进度", "See progress"],
-    screen: Screen::Poll(""),
     ..DECIDE_OPENING
 };
 
@@ -318,7 +283,6 @@ pub(super) const BEGIN_VOTING: Template = Template {
         "The notice was posted late, so voting will not start automatically. The end date stays the same",
     ],
     button: ["去开始", "Start"],
-    screen: Screen::Poll(""),
     ..DECIDE_OPENING
 };
 
@@ -369,8 +333,6 @@ pub(super) const SEAL_BOXES: Template = Template {
 
 /// This task is optional, because there may be no owner who wants a paper ballot.
 pub(super) const ASK_FOR_PAPERS: Template = Template {
-    kind: TaskKind::Todo(Todo::PrintPapers),
-    area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Nothing,
     title: ["请计票人印好纸质选票", "Have the tellers print paper ballots"],
@@ -380,6 +342,7 @@ pub(super) const ASK_FOR_PAPERS: Template = Template {
     ],
     button: ["看计票人是谁", "See who they are"],
     screen: Screen::Poll("staff"),
+    ..PRINT_PAPERS
 };
 
 pub(super) const REMIND_VOTERS: Template = Template {
@@ -398,9 +361,6 @@ pub(super) const REMIND_VOTERS: Template = Template {
 
 pub(super) const ENTER_TICKS: Template = Template {
     kind: TaskKind::Todo(Todo::EnterTicks),
-    area: Area::Poll,
-    roles: CANVASSING_ROLES,
-    stakes: Stakes::Vote,
     title: [
         "票箱里有多少票还不知道，请记下已投箱的户",
         "Nobody knows how many used a box: mark the homes that did",
@@ -411,7 +371,7 @@ pub(super) const ENTER_TICKS: Template = Template {
          homes, you see the shortfall without opening a box",
     ],
     button: ["记已投箱", "Mark homes"],
-    screen: Screen::Poll("homes?state=open"),
+    ..REMIND_VOTERS
 };
 
 pub(super) const EXTEND_VOTING: Template = Template {
@@ -437,24 +397,16 @@ pub(super) const FINISH_COUNT: Template = Template {
 };
 
 pub(super) const CALL_TELLERS: Template = Template {
-    kind: TaskKind::Todo(Todo::FinishCount),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::Vote,
     title: ["请计票人清点纸质选票", "Have the tellers count the paper ballots"],
     hint: [
         "公告过开箱时间的，按那个时间开箱；请他们用自己的账号登录",
         "Open the boxes at the announced time, if there is one. Tellers sign in with their own accounts",
     ],
-    button: ["看计票进展", "Follow the count"],
     screen: Screen::Poll("count"),
+    ..FINISH_COUNT
 };
 
 pub(super) const CALL_TRUSTEES: Template = Template {
-    kind: TaskKind::Todo(Todo::FinishCount),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::Vote,
     title: ["请钥匙保管人签名、开票", "Have the trustees sign and decrypt the totals"],
     hint: [
         "保管人各用自己的钥匙来做，做完就有结果",
@@ -462,31 +414,18 @@ pub(super) const CALL_TRUSTEES: Template = Template {
     ],
     button: ["看还在等谁", "See who has not finished"],
     screen: Screen::Poll("result"),
-};
-
-pub(super) const PUBLISH_RESULT: Template = Template {
-    kind: TaskKind::Duty(Duty::PostResult),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::High,
-    title: ["公布结果", "Publish the result"],
-    hint: ["计票已经完成", "The count is done"],
-    button: ["去公布", "Publish"],
-    screen: Screen::Poll(""),
+    ..FINISH_COUNT
 };
 
 pub(super) const MAKE_FINAL: Template = Template {
     kind: TaskKind::Todo(Todo::MakeFinal),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::High,
     title: ["让结果生效", "Make the result final"],
     hint: [
         "公示期已满，异议都已答复",
         "The objection period is over, and all objections have been answered",
     ],
     button: ["去办理", "Resolve"],
-    screen: Screen::Poll(""),
+    ..OPEN_NOMINATION
 };
 
 /// The filing screen, with the list of elected members highlighted.
@@ -518,17 +457,13 @@ pub(super) const PHOTOGRAPH_BOXES: Template = Template {
 };
 
 pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
-    kind: TaskKind::Todo(Todo::UploadBoxPhotos),
-    area: Area::Poll,
     roles: GROUP,
-    stakes: Stakes::Usual,
-    title: ["上传开箱照片", "Upload photos of the ballot boxes being opened"],
     hint: [
         "备案要用；没有的，请向计票人要",
         "The photos are required for filing. Ask the tellers for them",
     ],
-    button: ["去上传", "Upload"],
     screen: Screen::Poll("filing"),
+    ..PHOTOGRAPH_BOXES
 };
 
 pub(super) const RECORD_ANSWER: Template = Template {
@@ -556,7 +491,6 @@ pub(super) const REVIEW_FILING: Template = Template {
          reply",
     ],
     button: ["看材料", "See the documents"],
-    screen: Screen::Poll("filing"),
     ..RECORD_ANSWER
 };
 
@@ -571,8 +505,6 @@ pub(super) const RESUBMIT_FILING: Template = Template {
 
 pub(super) const CORRECT_FILING: Template = Template {
     kind: TaskKind::Todo(Todo::CorrectFiling),
-    area: Area::Poll,
-    roles: GROUP,
     stakes: Stakes::High,
     title: [
         "按街道的要求补正备案材料",
@@ -580,19 +512,16 @@ pub(super) const CORRECT_FILING: Template = Template {
     ],
     hint: ["补好再交，交了以后记下来", "Resubmit the filing, then record that here"],
     button: ["备材料", "Prepare"],
-    screen: Screen::Poll("filing"),
+    ..RECORD_ANSWER
 };
 
 pub(super) const RECORD_FILING: Template = Template {
     kind: TaskKind::Todo(Todo::RecordFiling),
-    area: Area::Poll,
-    roles: CHAIR,
-    stakes: Stakes::High,
     title: ["公开“已经备案”", "Make the filing public"],
     hint: [
         "已经准予备案，还差最后一步",
         "The subdistrict office has accepted the filing. This is the last step",
     ],
     button: ["去办理", "Resolve"],
-    screen: Screen::Poll(""),
+    ..OPEN_NOMINATION
 };

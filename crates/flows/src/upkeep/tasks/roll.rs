@@ -44,10 +44,6 @@ const ASK_FOR_REVIEW: [&str; 2] =
     ["请另一位工作人员复核您改的 {}", "Ask a colleague to review your change to {}"];
 
 const REPEAT_CHECKS: Template = Template {
-    kind: TaskKind::Todo(Todo::CheckRoll),
-    area: Area::Poll,
-    roles: GROUP,
-    stakes: Stakes::High,
     title: ["{}核验过的业主要重新核验", "Owners who were checked by {} need a new ID check"],
     hint: [
         "核验人可能经手过通知单，或者需要回避。请通知这些业主找另一位工作人员核验，或者用纸质选票",
@@ -55,6 +51,7 @@ const REPEAT_CHECKS: Template = Template {
     ],
     button: ["看是哪些户", "See the flats"],
     screen: Screen::Poll("homes?mark=hindered"),
+    ..REVIEW_LATE_OWNER
 };
 
 pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {

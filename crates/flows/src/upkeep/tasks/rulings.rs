@@ -38,7 +38,6 @@ const CONFIRM: Template = Template {
         "Somebody other than its proposer must confirm it. Both names will be published",
     ],
     button: ["去查看", "Review it"],
-    screen: Screen::Poll("result"),
     ..PROPOSE
 };
 
@@ -85,7 +84,6 @@ const AWAIT_APPOINTMENT: Template = Template {
     title: ["请负责人指定您参加重新计票", "Ask the chair to appoint you for the recount"],
     hint: ["指定以后，您才能计票", "You cannot count until then"],
     button: ["看计票人", "See the tellers"],
-    screen: Screen::Poll("staff"),
     ..APPOINT_NEWCOMER
 };
 

@@ -30,9 +30,6 @@ const ADD_SEATS: Template = Template {
 
 const CORRECT_CALL: Template = Template {
     kind: TaskKind::Todo(Todo::CorrectCall),
-    area: Area::Poll,
-    roles: GROUP,
-    stakes: Stakes::High,
     title: [
         "名额改了：请更正《候选人报名通知》",
         "The number of seats has changed: correct the call for candidates",
@@ -43,6 +40,7 @@ const CORRECT_CALL: Template = Template {
     ],
     button: ["去更正", "Correct it"],
     screen: Screen::Poll("notices/write/ID"),
+    ..ADD_SEATS
 };
 
 pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {

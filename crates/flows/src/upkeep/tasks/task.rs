@@ -171,6 +171,12 @@ impl Task {
         }
     }
 
+    /// A duty's task, without its subject or deadline.
+    pub(super) fn for_duty(duty: Duty) -> Self {
+        let (area, roles) = duty_words::assign_duty(duty);
+        Self::new(TaskKind::Duty(duty), area, roles, duty_words::describe_duty(duty))
+    }
+
     /// Fills the placeholder in the title.
     pub(super) fn with_words(self, [zh, en]: Text<&str>) -> Self {
         let [title_zh, title_en] = &self.title;

@@ -36,7 +36,6 @@ const AWAIT_MEMBER: Template = Template {
     title: ["{}还没有加入", "{} has not joined yet"],
     hint: ["请对方打开邀请，或者换一个人", "Show them their invitation, or replace them"],
     button: ["去邀请", "Invite"],
-    screen: Screen::Poll("team"),
     ..NAME_TEAM
 };
 
@@ -79,7 +78,6 @@ const USE_OWN_KEY: Template = Template {
     title: ["用您的钥匙开票", "Use your key to finish the count"],
     hint: ["请准备好钥匙文件和口令", "Have your key file and passphrase ready"],
     button: ["去开票", "Use my key"],
-    screen: Screen::Poll("team/key"),
     ..MAKE_OWN_KEY
 };
 

@@ -33,13 +33,11 @@ pub(super) const REMIND_DIRECTOR: Template = Template {
         "Remind them to open the link. If it is lost or has expired, send another",
     ],
     button: ["重发链接", "Send another link"],
-    screen: Screen::Community("term"),
     ..INVITE_DIRECTOR
 };
 
 pub(super) const INVITE_MEMBERS: Template = Template {
     kind: TaskKind::Todo(Todo::InviteMembers),
-    area: Area::Term,
     roles: CHAIR,
     stakes: Stakes::Nothing,
     title: ["还有 {} 位委员没有加入工作台", "Members without an account: {}"],
@@ -48,7 +46,7 @@ pub(super) const INVITE_MEMBERS: Template = Template {
         "Use the button under each name to invite those who need an account",
     ],
     button: ["去邀请", "Invite"],
-    screen: Screen::Community("term"),
+    ..INVITE_DIRECTOR
 };
 
 pub(super) const CHOOSE_DEPUTY: Template = Template {
@@ -67,13 +65,10 @@ pub(super) const CHOOSE_DEPUTY: Template = Template {
 
 pub(super) const STEP_IN: Template = Template {
     kind: TaskKind::Duty(Duty::FillSeat),
-    area: Area::Term,
-    roles: CHAIR,
-    stakes: Stakes::Usual,
     title: ["请{}递补为委员", "Appoint {} to the vacant seat"],
     hint: ["有候补的，按顺序递补", "Alternates fill seats in order of rank"],
     button: ["去递补", "Appoint"],
-    screen: Screen::Community("term"),
+    ..CHOOSE_DEPUTY
 };
 
 pub(super) const MEMBER_IN_DOUBT: Template = Template {
@@ -92,8 +87,6 @@ pub(super) const MEMBER_IN_DOUBT: Template = Template {
 
 pub(super) const REINSTATE_MEMBER: Template = Template {
     kind: TaskKind::Todo(Todo::ReinstateMember),
-    area: Area::Term,
-    roles: TERM_MANAGERS,
     stakes: Stakes::High,
     title: ["恢复{}的委员资格", "Reinstate {} on the committee"],
     hint: [
@@ -101,7 +94,7 @@ pub(super) const REINSTATE_MEMBER: Template = Template {
         "A change to the roll was recorded as a sale, but the roll lists them again. Undo the departure, or correct the roll if they did sell",
     ],
     button: ["撤销离任", "Undo the departure"],
-    screen: Screen::Community("term"),
+    ..MEMBER_IN_DOUBT
 };
 
 pub(super) const FREE_SEAT: Template = Template {
@@ -152,15 +145,12 @@ pub(super) const DRAW_FOR_VACANCY: Template = Template {
     title: ["委员有空缺：先抽签定候补委员", "Draw lots among the alternates to fill a seat"],
     hint: ["有人得票相同，抽签以后再递补", "They are tied, so a draw decides their order"],
     button: ["去抽签", "Draw lots"],
-    screen: Screen::Poll("result"),
     ..SETTLE_TIE
 };
 
 pub(super) const CORRECT_TERM: Template = Template {
     kind: TaskKind::Todo(Todo::CorrectTerm),
-    area: Area::Term,
     roles: TERM_MANAGERS,
-    stakes: Stakes::High,
     title: [
         "核对任期：按今天登记的日期，本届已经到期",
         "Check the dates entered today: they show that the term has ended",
@@ -170,7 +160,7 @@ pub(super) const CORRECT_TERM: Template = Template {
         "If the year is wrong, correct it today. After that only a supervisor can",
     ],
     button: ["更正任期", "Correct"],
-    screen: Screen::Community("term"),
+    ..TERM_ENDED
 };
 
 pub(super) const TERM_ENDED: Template = Template {
@@ -199,28 +189,22 @@ pub(super) const TERM_ANNULLED: Template = Template {
 
 pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
     kind: TaskKind::Duty(Duty::HandOver),
-    area: Area::Term,
     roles: TERM_MANAGERS,
-    stakes: Stakes::High,
     title: ["向临时负责人交接", "Hand over to the caretaker"],
     hint: [
         "本届任期已结束；交接以后，这一届的角色结束",
         "The term has ended. Handing over removes the outgoing members' roles",
     ],
     button: ["去交接", "Hand over"],
-    screen: Screen::Community("term"),
+    ..TERM_ENDED
 };
 
 pub(super) const INVITE_CARETAKER: Template = Template {
     kind: TaskKind::Todo(Todo::InviteCaretaker),
-    area: Area::Term,
-    roles: SUPERVISOR,
-    stakes: Stakes::High,
     title: ["邀请临时负责人", "Invite a caretaker"],
     hint: [
         "换届、人数不足、无人负责或负责人被提请罢免时，可以由业委会以外的人主持",
         "Someone outside the committee can take charge during an election or the chair's recall, or if there is no chair or too few members",
     ],
-    button: ["去邀请", "Invite"],
-    screen: Screen::Community("term"),
+    ..TERM_ENDED
 };
