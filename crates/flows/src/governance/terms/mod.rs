@@ -48,8 +48,7 @@ use crate::{Context, Error, Result, ResultExt as _};
 #[derive(Default)]
 struct Announcement {
     title_and_text: (String, String),
-    /// The number of days for which the notice must be displayed.
-    /// Replaces the legal display period of a notice about the members.
+    /// The number of days on display, if not the legal period for a notice about the members.
     days: Option<u16>,
     /// The id of the earlier notice that this one corrects.
     corrects: Option<BoardEntryId>,
