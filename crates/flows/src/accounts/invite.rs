@@ -277,12 +277,9 @@ pub fn create_from_cli(
         (Some(community), Some(role)) => {
             yepiao_store::accounts::community::by_id(ctx.conn, community)?
                 .ok_or(Error::NotFound)?;
-            create_role_link(
-                ctx,
-                community,
-                None,
-                RoleOffer { role, buildings: Vec::new(), property_staff: false, name: None },
-            )
+            let offer =
+                RoleOffer { role, buildings: Vec::new(), property_staff: false, name: None };
+            create_role_link(ctx, community, None, offer)
         }
         _ => Err(Error::NotFound),
     }
@@ -322,12 +319,8 @@ pub fn create_reset(
     {
         return Err(Refusal::NotSuperior.into());
     }
-    reactions::before_account_locked_out(
-        ctx,
-        &access.caller().account,
-        account_id,
-        LockOut::Reset,
-    )?;
+    let caller = &access.caller().account;
+    reactions::before_account_locked_out(ctx, caller, account_id, LockOut::Reset)?;
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
     audit::record_in_community(ctx, access, Action::ResetMade, account_id, &[])?;

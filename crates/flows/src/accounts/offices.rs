@@ -212,11 +212,9 @@ pub fn assign_community(
     let community = communities::get(ctx, access)?;
     if let Some(id) = street {
         if community.rehearsal_of.is_some() {
-            return Err(fields::invalid_field(
-                "office",
-                "unknown",
-                ["彩排不归街道管", "A rehearsal cannot be assigned to a subdistrict office"],
-            ));
+            let messages =
+                ["彩排不归街道管", "A rehearsal cannot be assigned to a subdistrict office"];
+            return Err(fields::invalid_field("office", "unknown", messages));
         }
         if office::by_id(ctx.conn, id)?.is_none_or(|row| row.kind != OfficeKind::Street) {
             return Err(require_subdistrict_office());
@@ -233,12 +231,9 @@ pub fn assign_community(
 }
 
 pub(crate) fn require_subdistrict_office() -> Error {
-    fields::invalid_field(
-        "office",
-        "unknown",
-        [
-            "请选一个街道：小区归街道管，不直接归区",
-            "Choose a subdistrict office. A community cannot belong directly to a district",
-        ],
-    )
+    let messages = [
+        "请选一个街道：小区归街道管，不直接归区",
+        "Choose a subdistrict office. A community cannot belong directly to a district",
+    ];
+    fields::invalid_field("office", "unknown", messages)
 }

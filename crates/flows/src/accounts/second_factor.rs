@@ -159,11 +159,8 @@ pub(super) fn check_sign_in_code(
         // sign in, including the operator, who needs to see the warning about the key.
         Err(Error::Internal(InternalError::Vault(_))) => {
             let Some(input) = code else { return Ok(Err(Refusal::CodeRequired)) };
-            return reactions::check_staff_codes(
-                ctx,
-                account,
-                &[EnteredCode { phone: None, takes_operators: true, input }],
-            );
+            let codes = [EnteredCode { phone: None, takes_operators: true, input }];
+            return reactions::check_staff_codes(ctx, account, &codes);
         }
         phone => phone?,
     };

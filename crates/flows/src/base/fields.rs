@@ -116,11 +116,8 @@ pub(crate) fn witnesses(names: &[String], max_count: usize) -> Result<Vec<String
     let names: Vec<String> =
         names.iter().map(|name| line("witnesses", name, MAX_NAME_LEN)).collect::<Result<_, _>>()?;
     if names.len() < 2 || names.iter().collect::<HashSet<_>>().len() < names.len() {
-        return Err(invalid_field(
-            "witnesses",
-            "too_short",
-            ["要有两位见证人，名字不能重复", "Enter two different witnesses"],
-        ));
+        let messages = ["要有两位见证人，名字不能重复", "Enter two different witnesses"];
+        return Err(invalid_field("witnesses", "too_short", messages));
     }
     Ok(names)
 }

@@ -72,14 +72,8 @@ pub(crate) fn check_summary(sender: &Person, field: &str, text: &str) -> Result<
 
 /// Like [`check_summary`], but an answer may say which number to call.
 pub(crate) fn check_answer(sender: &Person, field: &str, text: &str) -> Result<()> {
-    refuse_first_detail(
-        field,
-        sender
-            .find_in(text)
-            .into_iter()
-            .map(|(detail, _)| detail)
-            .filter(|detail| *detail != Detail::OtherNumber),
-    )
+    let details = sender.find_in(text).into_iter().map(|(detail, _)| detail);
+    refuse_first_detail(field, details.filter(|detail| *detail != Detail::OtherNumber))
 }
 
 fn refuse_first_detail(field: &str, mut details: impl Iterator<Item = Detail>) -> Result<()> {

@@ -188,13 +188,8 @@ impl ClaimedIdentity {
         let found = self
             .find_on_roll(ctx, scope.community, scope.purpose)?
             .and_then(|(owner, phone)| Some((owner, phone?)));
-        let checked = codes::check_sent_to(
-            ctx,
-            scope,
-            found.as_ref().map(|(_, phone)| phone.as_str()),
-            challenge,
-            code,
-        )?;
+        let phone = found.as_ref().map(|(_, phone)| phone.as_str());
+        let checked = codes::check_sent_to(ctx, scope, phone, challenge, code)?;
 
         // If there is no phone number, no code was sent, so a correct code must be a guess.
         Ok(checked.and(found.ok_or(Refusal::CodeWorthless)))

@@ -184,12 +184,8 @@ fn queue_covered(
     message::add(ctx.conn, &rows)?;
 
     for batch in rows.chunk_by(|a, b| budget_share(a.kind) == budget_share(b.kind)) {
-        sms_budget::assign(
-            ctx,
-            &community,
-            batch,
-            batch.first().map_or(Share::Notices, |row| budget_share(row.kind)),
-        )?;
+        let share = batch.first().map_or(Share::Notices, |row| budget_share(row.kind));
+        sms_budget::assign(ctx, &community, batch, share)?;
     }
     Ok(rows.into_iter().map(|row| row.id).collect())
 }
@@ -253,11 +249,8 @@ fn build_row(
 ) -> message::Message {
     let id = ctx.new_id();
     let latest_at = ctx.now + MESSAGE_TTL;
-    let earliest_at = send_times::send_at(
-        new.kind.purpose(),
-        ctx.now,
-        communities::utc_offset(&community.time_zone),
-    );
+    let offset = communities::utc_offset(&community.time_zone);
+    let earliest_at = send_times::send_at(new.kind.purpose(), ctx.now, offset);
     let (sealed, delivery) = match seal_message(ctx, &id, new) {
         Ok(sealed) => (Some(sealed), Delivery::new(earliest_at.max(new.not_before).as_millis())),
         Err(reason) => (None, Delivery::Failed { at: ctx.now.as_millis(), because: reason }),

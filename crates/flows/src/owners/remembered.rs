@@ -117,11 +117,8 @@ fn find_end_reason(
     }
 
     let own_change = phone_changes::find_last_change(ctx, community, &claims.owner.holder)?;
-    let change = own_change.max(phone_changes::find_last_change(
-        ctx,
-        community,
-        claims.owner.phone_holder(),
-    )?);
+    let phone_holder = claims.owner.phone_holder();
+    let change = own_change.max(phone_changes::find_last_change(ctx, community, phone_holder)?);
     Ok(Some(change.filter(|change| change >= at).map_or(End::SignedOut, End::NumberChanged)))
 }
 

@@ -148,13 +148,8 @@ pub fn claim_due(
 
         let goal = claimed.len().saturating_add(wanted);
         // Fetch extra ids, because some may be postponed or claimed by another instance.
-        for id in list_due(
-            ctx.conn,
-            &topics,
-            is_urgent,
-            ctx.now,
-            i64::try_from(wanted)?.saturating_add(BATCH_SIZE),
-        )? {
+        let limit = i64::try_from(wanted)?.saturating_add(BATCH_SIZE);
+        for id in list_due(ctx.conn, &topics, is_urgent, ctx.now, limit)? {
             claimed.extend(claim(ctx, &id, observes_quiet_hours)?);
             if claimed.len() == goal {
                 break;
@@ -203,11 +198,8 @@ fn claim(
 /// attempt used up.
 fn postpone(ctx: &mut Context<'_>, row: &Message, pause: TimeDelta) -> Result<Delivery> {
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let at = send_times::send_at(
-        row.kind.purpose(),
-        ctx.now + pause,
-        communities::utc_offset(&community.time_zone),
-    );
+    let offset = communities::utc_offset(&community.time_zone);
+    let at = send_times::send_at(row.kind.purpose(), ctx.now + pause, offset);
     Ok(Delivery::Waiting {
         failed: u32::try_from(row.failures).unwrap_or(u32::MAX),
         at: at.as_millis(),

@@ -35,11 +35,8 @@ pub(crate) fn schedule(
     reference: &str,
     sent_at: Timestamp,
 ) -> Result<()> {
-    let phone = ctx.vault.seal(
-        ctx.rng,
-        StorageLocation(REPORT_PHONE_COLUMN, &message.id),
-        phone.as_bytes(),
-    )?;
+    let location = StorageLocation(REPORT_PHONE_COLUMN, &message.id);
+    let phone = ctx.vault.seal(ctx.rng, location, phone.as_bytes())?;
     let report = Report {
         id: message.id.clone(),
         community_id: message.community_id.clone(),

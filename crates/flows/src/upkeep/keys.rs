@@ -94,11 +94,8 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
     let has_current = |keys: &[KnownKey]| keys.iter().any(|key| key.id == current);
 
     if known.is_empty() || !list_faults(&known, vault).is_empty() {
-        let samples = decrypt_samples(
-            conn,
-            vault,
-            if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything },
-        )?;
+        let depth = if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything };
+        let samples = decrypt_samples(conn, vault, depth)?;
         keys = list_needed_keys(conn, vault, &known, &samples)?;
 
         let decrypts_nothing =

@@ -260,11 +260,9 @@ pub fn list_sms_shortages(
     now: Timestamp,
 ) -> Result<Vec<(Share, Shortage)>, StoreError> {
     let stored = budget_limit::list_all(conn)?;
-    let smallest = find_lowest_limit(
-        &stored,
-        &[LimitName::SmsPerDay, LimitName::SmsPerEstate],
-        options.sms_per_day.min(options.sms_per_estate),
-    );
+    let configured = options.sms_per_day.min(options.sms_per_estate);
+    let smallest =
+        find_lowest_limit(&stored, &[LimitName::SmsPerDay, LimitName::SmsPerEstate], configured);
     let smallest_part = Share::ALL
         .iter()
         .filter_map(|&share| sms_budget::allowance(share, smallest))

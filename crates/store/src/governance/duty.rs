@@ -153,13 +153,10 @@ pub fn list_entries(
     conn: &mut Connection,
     communities: &[&CommunityId],
 ) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
-    let rows = board_entries::table.filter(board_entries::community_id.eq_any(communities)).filter(
-        board_entries::kind.eq_any([
-            EntryKind::ServiceContract,
-            EntryKind::Accounts,
-            EntryKind::Fund,
-        ]),
-    );
+    let kinds = [EntryKind::ServiceContract, EntryKind::Accounts, EntryKind::Fund];
+    let rows = board_entries::table
+        .filter(board_entries::community_id.eq_any(communities))
+        .filter(board_entries::kind.eq_any(kinds));
     rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)
 }
 

@@ -86,12 +86,8 @@ pub fn delete_personal_data(
         .into_iter()
         .collect();
     let notice_ids = notices::table.filter(notices::poll_id.eq(poll)).select(notices::id);
-    file_owner_ids.extend(
-        postings::table
-            .filter(postings::notice_id.eq_any(notice_ids))
-            .select(postings::id)
-            .load::<String>(conn)?,
-    );
+    let poll_postings = postings::table.filter(postings::notice_id.eq_any(notice_ids));
+    file_owner_ids.extend(poll_postings.select(postings::id).load::<String>(conn)?);
     let community_files: Vec<(FileId, String)> = files::table
         .filter(files::community_id.eq(community))
         .select((files::id, files::owner_id))

@@ -47,11 +47,8 @@ fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment
         }
         AdjustFault::Fixed(index) => {
             let key = changes.get(*index).map_or("", |change| change.key.as_str());
-            Error::field(
-                format!("/changes/{index}/key"),
-                "fixed_by_law",
-                explain_statute(base_rules, key),
-            )
+            let messages = explain_statute(base_rules, key);
+            Error::field(format!("/changes/{index}/key"), "fixed_by_law", messages)
         }
         AdjustFault::Twice(index) => {
             Error::field(format!("/changes/{index}/key"), "same_as", messages("这条规则写了两遍"))

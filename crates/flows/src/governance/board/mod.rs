@@ -78,13 +78,8 @@ pub(super) fn replace_content(
     id: &BoardEntryId,
     remainder: &Remainder,
 ) -> Result<()> {
-    Ok(board::take_down(
-        ctx.conn,
-        id,
-        &remainder.title,
-        &column::to_json(REMAINDER_COLUMN, remainder)?,
-        ctx.now,
-    )?)
+    let json = column::to_json(REMAINDER_COLUMN, remainder)?;
+    Ok(board::take_down(ctx.conn, id, &remainder.title, &json, ctx.now)?)
 }
 
 fn find_content(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<Content>> {
@@ -278,12 +273,8 @@ pub fn load_shares(
     settlement: &Settlement,
 ) -> Result<(Poll, Arc<ShareTable>)> {
     let (poll, _) = polls::load_public(ctx, &PollId::new(&settlement.poll))?;
-    let table = approved_costs::split_any_final_sum(
-        ctx,
-        &poll,
-        settlement.item.into(),
-        settlement.final_sum,
-    )?;
+    let item = settlement.item.into();
+    let table = approved_costs::split_any_final_sum(ctx, &poll, item, settlement.final_sum)?;
     Ok((poll, table))
 }
 

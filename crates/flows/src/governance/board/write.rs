@@ -108,11 +108,8 @@ pub fn post_entry(
     let text = check_text("text", &entry.text, MAX_TEXT_LEN);
     fields::accept_all!(title, text);
     if entry.period.is_some_and(|period| period.until < period.from) {
-        return Err(invalid_field(
-            "period/until",
-            "period_order",
-            ["截止日期不能早于开始日期", "The end date cannot be before the start date"],
-        ));
+        let messages = ["截止日期不能早于开始日期", "The end date cannot be before the start date"];
+        return Err(invalid_field("period/until", "period_order", messages));
     }
 
     community::lock(ctx.conn, community_id)?;
@@ -195,12 +192,8 @@ pub fn post_entry(
 fn request_time_stamp(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     let board_log = log::load_log(ctx, community)?;
     let checkpoint = board_log.sign_head(&log::derive_signer(ctx.vault, community)?)?;
-    time_stamps::request(
-        ctx,
-        community,
-        Subject::Board { size: u64::try_from(board_log.leaves.len())? },
-        checkpoint.text(),
-    )
+    let subject = Subject::Board { size: u64::try_from(board_log.leaves.len())? };
+    time_stamps::request(ctx, community, subject, checkpoint.text())
 }
 
 /// Posts an entry for a staff member, unless the daily limit is reached.
@@ -285,11 +278,8 @@ fn check_accounts(
 
     let Some(accounts) = entry.accounts else { return Ok(()) };
     let Some(period) = entry.period else {
-        return Err(invalid_field(
-            "period/from",
-            "empty",
-            ["请填这一期的起止日期", "Give the first and the last day of the period"],
-        ));
+        let messages = ["请填这一期的起止日期", "Give the first and the last day of the period"];
+        return Err(invalid_field("period/from", "empty", messages));
     };
 
     let others = list_financial_accounts(ctx, community)?
@@ -301,11 +291,9 @@ fn check_accounts(
         .map_err(|fault| Error::field(fault.pointer(), "accounts_wrong", fault.words()))?;
 
     if entry.annexes.is_empty() {
-        return Err(invalid_field(
-            "annexes",
-            "empty",
-            ["请附上收支明细（PDF 或照片）", "Attach the detailed accounts (PDF or photo)"],
-        ));
+        let messages =
+            ["请附上收支明细（PDF 或照片）", "Attach the detailed accounts (PDF or photo)"];
+        return Err(invalid_field("annexes", "empty", messages));
     }
     Ok(())
 }

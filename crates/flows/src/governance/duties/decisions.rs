@@ -34,13 +34,8 @@ struct Decision<'f> {
 
 impl Decision<'_> {
     fn to_duty(&self, day: &CommunityDay<'_>, duty: Duty) -> Result<Option<OpenDuty>> {
-        Ok(OpenDuty::new(
-            day.law,
-            duty,
-            day.date_at(self.at)?,
-            self.source,
-            Some(self.about.to_owned()),
-        ))
+        let decided_on = day.date_at(self.at)?;
+        Ok(OpenDuty::new(day.law, duty, decided_on, self.source, Some(self.about.to_owned())))
     }
 }
 
@@ -131,11 +126,8 @@ pub(super) fn list_decision_duties(
             settlement.poll == decision.source && usize::from(settlement.item) == item
         }) {
             let subject = format!("{}.{item}", decision.source);
-            open_duties.extend(
-                decision
-                    .to_duty(day, Duty::PostSettlement)?
-                    .map(|duty| OpenDuty { subject, ..duty }),
-            );
+            let duty = decision.to_duty(day, Duty::PostSettlement)?;
+            open_duties.extend(duty.map(|duty| OpenDuty { subject, ..duty }));
         }
     }
 
@@ -223,13 +215,8 @@ fn find_vote_duty(
     }
 
     let vote = contract.and_then(|Window { until, .. }| {
-        OpenDuty::new(
-            day.law,
-            Duty::VoteOnContract,
-            until,
-            &until.to_string(),
-            Some(format!("合同{}到期", spoken(until))),
-        )
+        let about = Some(format!("合同{}到期", spoken(until)));
+        OpenDuty::new(day.law, Duty::VoteOnContract, until, &until.to_string(), about)
     });
 
     match (choice, vote) {

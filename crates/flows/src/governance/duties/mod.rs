@@ -245,13 +245,8 @@ pub fn find_due_accounts(ctx: &mut Context<'_>, community: &Community) -> Result
     let Some(stored_term) = committee::find_current(ctx, &community.id)? else { return Ok(None) };
     let facts = load_community_facts(ctx, community, Some(&stored_term))?;
     let ticks = duty_tick::list(ctx.conn, &community.id, DutyHolder::Committee)?;
-    Ok(term::find_accounts_duty(
-        &CommunityDay::new(community, ctx.now)?,
-        &facts,
-        &stored_term,
-        &ticks,
-    )
-    .map(|(period, _)| period))
+    let day = CommunityDay::new(community, ctx.now)?;
+    Ok(term::find_accounts_duty(&day, &facts, &stored_term, &ticks).map(|(period, _)| period))
 }
 
 /// The data about one community that the overview of a supervising office has already loaded.

@@ -194,11 +194,8 @@ pub fn assign_issue(
     let party = parse_party(&row, &input.party);
     let due = parse_deadline(&row, input.due.as_deref(), load_today(ctx, access.community())?);
     fields::accept_all!(summary, party, due);
-    statement::check_summary(
-        &decrypt_statement(ctx, &row)?.person.to_person(),
-        "summary",
-        &summary,
-    )?;
+    let sender = decrypt_statement(ctx, &row)?.person.to_person();
+    statement::check_summary(&sender, "summary", &summary)?;
 
     let details = [("party", party.as_str().into()), ("due", due.to_string().into())];
     take_downs::keep_replaced_summary(ctx, access, &row, &summary)?;
@@ -261,11 +258,8 @@ pub fn add_reply(
     let original = decrypt_statement(ctx, &row)?;
     let redacted =
         access.is_company().then(|| company::redact_statement(&original, &handling_record.shares));
-    statement::check_answer(
-        &redacted.as_ref().unwrap_or(&original).person.to_person(),
-        "text",
-        &text,
-    )?;
+    let sender = redacted.as_ref().unwrap_or(&original).person.to_person();
+    statement::check_answer(&sender, "text", &text)?;
 
     let body = match party {
         Party::PartyBranch | Party::ResidentsCommittee => Body::Authority,
@@ -301,13 +295,8 @@ pub fn add_reply(
     };
 
     notify_reporter(ctx, &row, &original)?;
-    save_and_log(
-        ctx,
-        access,
-        row,
-        Action::IssueAnswered,
-        &[("party", party.as_str().into()), ("closes", input.closes.into())],
-    )
+    let details = [("party", party.as_str().into()), ("closes", input.closes.into())];
+    save_and_log(ctx, access, row, Action::IssueAnswered, &details)
 }
 
 /// Removes the text of a reply to a locked issue, and returns it for [`take_downs`] to keep.

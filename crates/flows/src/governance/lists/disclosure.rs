@@ -143,11 +143,8 @@ fn compare_electorates(
     at_end: &Electorate,
 ) -> Result<ElectorateChanges> {
     let community = &list.row.community_id;
-    let changed_holders = phone_changes::list_changes_since(
-        ctx,
-        community,
-        list.row.published_at.unwrap_or(ctx.now),
-    )?;
+    let since = list.row.published_at.unwrap_or(ctx.now);
+    let changed_holders = phone_changes::list_changes_since(ctx, community, since)?;
     let numbers_changed = at_end
         .voters
         .iter()

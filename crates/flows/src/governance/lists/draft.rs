@@ -51,13 +51,8 @@ pub fn create_draft(
     }
 
     let content = validate_content(ctx, access.community(), purpose, input)?;
-    let list = lists::insert_draft(
-        ctx,
-        access.community(),
-        purpose,
-        content,
-        Some(&access.caller().account),
-    )?;
+    let author = Some(&access.caller().account);
+    let list = lists::insert_draft(ctx, access.community(), purpose, content, author)?;
     trace::log_action(ctx, access, &list, Action::ListDrafted, &[])?;
     Ok(list)
 }
@@ -124,11 +119,8 @@ fn validate_content(
     };
     fields::accept_all!(title, text);
     if !(1..=MAX_DAYS).contains(&days) {
-        return Err(Error::field(
-            "/days",
-            "out_of_range",
-            [format!("请填 1 到 {MAX_DAYS} 天"), format!("Enter 1 to {MAX_DAYS} days")],
-        ));
+        let messages = [format!("请填 1 到 {MAX_DAYS} 天"), format!("Enter 1 to {MAX_DAYS} days")];
+        return Err(Error::field("/days", "out_of_range", messages));
     }
 
     let (questions, subject) = match purpose {

@@ -120,13 +120,8 @@ pub fn close_list(
         return Err(Refusal::ListStillRuns.into());
     }
 
-    finish(
-        ctx,
-        Some(&access.caller().account),
-        list,
-        &tally,
-        if is_early { Ending::Early } else { Ending::DuringLateEntry },
-    )
+    let ending = if is_early { Ending::Early } else { Ending::DuringLateEntry };
+    finish(ctx, Some(&access.caller().account), list, &tally, ending)
 }
 
 /// Stores, posts and logs a list's result. `account` is `None` if the list closes automatically.
@@ -209,12 +204,8 @@ pub fn cancel_list(
 
     if !erasure::is_erased(ctx.conn, &list.row.id)? {
         let opened = lines::load_decrypted_responses(ctx, list)?;
-        signed_end::sign_end(
-            ctx,
-            list,
-            &opened.iter().map(|(row, content)| (row, content)).collect::<Vec<_>>(),
-            None,
-        )?;
+        let responses: Vec<_> = opened.iter().map(|(row, content)| (row, content)).collect();
+        signed_end::sign_end(ctx, list, &responses, None)?;
     }
 
     if is_vote && named_list::count_lines(ctx.conn, &list.row.id)? > 0 {

@@ -109,12 +109,8 @@ pub(crate) fn pack_full_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<
 
     let opened = lines::load_decrypted_responses(ctx, list)?;
     let evidence_by_line = lines::load_evidence(ctx, list)?;
-    let lines = leaves::build_leaves(
-        ctx,
-        list,
-        opened.iter().map(|(row, content)| (row, content)),
-        &evidence_by_line,
-    )?;
+    let responses = opened.iter().map(|(row, content)| (row, content));
+    let lines = leaves::build_leaves(ctx, list, responses, &evidence_by_line)?;
 
     let final_table = list.figures.digest.map(|_| table::load_table(ctx, list)).transpose()?;
     let (voters, table) =

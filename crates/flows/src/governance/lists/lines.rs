@@ -359,11 +359,8 @@ fn validate_response(
         Purpose::SignedVote => !has_answer,
     };
     if is_empty {
-        return Err(fields::invalid_field(
-            "answers",
-            "empty",
-            ["还没有选，请选一项", "Please choose an answer"],
-        ));
+        let messages = ["还没有选，请选一项", "Please choose an answer"];
+        return Err(fields::invalid_field("answers", "empty", messages));
     }
 
     Ok(Response { answers, comment, is_withdrawal })
@@ -407,11 +404,8 @@ pub(crate) fn load_responses_by_key(
     key: &str,
 ) -> Result<Vec<RankedLine>> {
     let rows = named_list::list_responses_by_voters(ctx.conn, &list.row.id, &[key])?;
-    Ok(rank_responses(
-        list,
-        &Electorate::new(None, Vec::new(), Weight::ZERO),
-        decrypt_responses(ctx, rows)?,
-    ))
+    let no_roll = Electorate::new(None, Vec::new(), Weight::ZERO);
+    Ok(rank_responses(list, &no_roll, decrypt_responses(ctx, rows)?))
 }
 
 /// Loads one voter's responses, with the same status and marks as a full ranking would give them.
@@ -462,11 +456,8 @@ fn decrypt_responses_for_units(
         history.iter().map(|unit| unit.derive_voter_key(ctx.vault, community)).collect();
     keys.insert(voter.key.clone());
 
-    let rows = named_list::list_responses_by_voters(
-        ctx.conn,
-        &list.row.id,
-        &keys.iter().map(String::as_str).collect::<Vec<_>>(),
-    )?;
+    let keys: Vec<_> = keys.iter().map(String::as_str).collect();
+    let rows = named_list::list_responses_by_voters(ctx.conn, &list.row.id, &keys)?;
     decrypt_responses(ctx, rows)
 }
 

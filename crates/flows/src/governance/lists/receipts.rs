@@ -152,12 +152,8 @@ fn is_response_replaced(
             let electorate = Electorate::look_up(ctx, list, VoterCriteria::Units(&content.units))?;
             let (holders, names) = content.signers();
             for position in electorate.find_signers(&row.voter, &content.units, holders, names) {
-                ranked_lines.extend(lines::load_responses_by_voter(
-                    ctx,
-                    list,
-                    &electorate,
-                    position,
-                )?);
+                let responses = lines::load_responses_by_voter(ctx, list, &electorate, position)?;
+                ranked_lines.extend(responses);
             }
         }
     }

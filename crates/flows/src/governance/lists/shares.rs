@@ -164,14 +164,8 @@ pub fn load_flats_and_log_access(
     units.sort_by_cached_key(UnitAddress::sort_key);
 
     let in_favour: Option<HashSet<UnitAddress>> = if list.state(ctx.now) == State::Closed {
-        Some(
-            table::load_table(ctx, list)?
-                .rows
-                .into_iter()
-                .filter(|row| row.answers == IN_FAVOUR)
-                .flat_map(|row| row.units)
-                .collect(),
-        )
+        let rows = table::load_table(ctx, list)?.rows.into_iter();
+        Some(rows.filter(|row| row.answers == IN_FAVOUR).flat_map(|row| row.units).collect())
     } else {
         None
     };

@@ -185,16 +185,9 @@ pub(super) fn sign_end(
 
     let opening = column::to_json(OPENING_COLUMN, &opening)?;
     let hashes = column::to_json(HASHES_COLUMN, &hashes)?;
-    list_end::add(
-        ctx.conn,
-        &EndRow {
-            id: list.row.id.clone(),
-            opening,
-            hashes,
-            note: note.to_string(),
-            entry_id: None,
-        },
-    )?;
+    let row =
+        EndRow { id: list.row.id.clone(), opening, hashes, note: note.to_string(), entry_id: None };
+    list_end::add(ctx.conn, &row)?;
 
     list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });
     time_stamps::request(ctx, &community.id, Subject::ListEnd, note.text())

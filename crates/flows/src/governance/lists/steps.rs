@@ -74,12 +74,8 @@ pub fn publish_list(
     }
     if list.row.purpose == Purpose::SignedVote {
         communities::check_place_supported(ctx, access.community())?;
-        committee::check_may_convene(
-            ctx,
-            access,
-            list.content.convener,
-            committee::is_community_wide(&list.content.scope),
-        )?;
+        let is_community_wide = committee::is_community_wide(&list.content.scope);
+        committee::check_may_convene(ctx, access, list.content.convener, is_community_wide)?;
     }
 
     let newest = rolls::latest(ctx, access.community())?.ok_or(Refusal::NoRoll)?;
@@ -91,12 +87,9 @@ pub fn publish_list(
 
     let (opens_at, closes_at) = find_schedule(ctx, list)?;
     list.figures.phone_votes = find_allowed_phone_votes(ctx, list)?;
-    list.figures.relayed_by = relay::find(
-        ctx,
-        access.community(),
-        &access.caller().account,
-        list.content.convener.into(),
-    )?;
+    let caller = &access.caller().account;
+    list.figures.relayed_by =
+        relay::find(ctx, access.community(), caller, list.content.convener.into())?;
     list.row.entry_ends_at = Some(ending::schedule_entry_end(closes_at, ctx.now));
 
     mark_published(ctx, list, opens_at, closes_at, Some(&electorate))?;

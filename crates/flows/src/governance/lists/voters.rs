@@ -63,12 +63,8 @@ fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<RollI
     let version = if row.purpose == Purpose::Petition || row.ended_at.is_some() {
         row.roll_id.clone()
     } else {
-        roll::find_latest_before(
-            ctx.conn,
-            &row.community_id,
-            row.closes_at.unwrap_or(Timestamp::MAX),
-        )?
-        .map(|version| version.id)
+        let closes_at = row.closes_at.unwrap_or(Timestamp::MAX);
+        roll::find_latest_before(ctx.conn, &row.community_id, closes_at)?.map(|version| version.id)
     };
     Ok(version.ok_or(Refusal::NoRoll)?)
 }

@@ -81,13 +81,8 @@ pub fn record_minutes(
     version: i64,
     input: &MinutesInput,
 ) -> Result<Meeting> {
-    let mut meeting = lock_meeting(
-        ctx,
-        access,
-        id,
-        Some(version),
-        &[MeetingState::Draft, MeetingState::Called, MeetingState::Held],
-    )?;
+    let states = [MeetingState::Draft, MeetingState::Called, MeetingState::Held];
+    let mut meeting = lock_meeting(ctx, access, id, Some(version), &states)?;
     let LawAndDate { today, law } = load_law_and_date(ctx, access)?;
     if today < meeting.day {
         return Err(Refusal::MeetingNotYet.into());
@@ -191,13 +186,9 @@ pub fn add_scan(
     let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Held, MeetingState::Posted])?;
     let digest = upload.digest();
     if list_scans(ctx, &meeting)?.iter().all(|file| file.digest != digest) {
-        let file = files::save(
-            ctx,
-            access.community(),
-            Owner(Kind::Document, &scan_folder(id)),
-            upload,
-            None,
-        )?;
+        let folder = scan_folder(id);
+        let file =
+            files::save(ctx, access.community(), Owner(Kind::Document, &folder), upload, None)?;
         let details = [("file", file.id.as_str().into()), ("digest", digest.into())];
         audit::record_in_community(ctx, access, Action::DocumentAdded, id, &details)?;
     }

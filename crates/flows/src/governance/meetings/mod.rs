@@ -135,11 +135,8 @@ fn save_and_log(
     row.called_on = meeting.called_on.map(StoredDate::from);
     row.plan = column::to_json(PLAN_COLUMN, &meeting.plan)?;
     if let Some(minutes) = &meeting.minutes {
-        row.minutes = Some(ctx.vault.seal_json(
-            ctx.rng,
-            StorageLocation(MINUTES_COLUMN, &row.id),
-            minutes,
-        )?);
+        let location = StorageLocation(MINUTES_COLUMN, &row.id);
+        row.minutes = Some(ctx.vault.seal_json(ctx.rng, location, minutes)?);
     }
 
     meeting::update(ctx.conn, row)?;

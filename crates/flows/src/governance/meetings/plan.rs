@@ -43,11 +43,8 @@ fn validate_plan(
     term: &Term,
 ) -> Result<(Date, Plan)> {
     let Ok(day) = input.day.parse::<Date>() else {
-        return Err(invalid_field(
-            "day",
-            "unknown",
-            ["请填写日期，例如 2027-03-01", "Enter a date such as 2027-03-01"],
-        ));
+        let messages = ["请填写日期，例如 2027-03-01", "Enter a date such as 2027-03-01"];
+        return Err(invalid_field("day", "unknown", messages));
     };
     let first_day = find_first_day(ctx, access, term)?;
     if day < first_day || day > term.ends_on() {
@@ -67,11 +64,8 @@ fn validate_plan(
     }
 
     let Ok(time) = input.time.parse::<Time>() else {
-        return Err(invalid_field(
-            "time",
-            "unknown",
-            ["请填写几点开会，例如 19:00", "Enter a time such as 19:00"],
-        ));
+        let messages = ["请填写几点开会，例如 19:00", "Enter a time such as 19:00"];
+        return Err(invalid_field("time", "unknown", messages));
     };
     let place = fields::line("place", &input.place, MAX_PLACE_LEN)?;
 
@@ -80,11 +74,8 @@ fn validate_plan(
             format!("请写 1 到 {MAX_AGENDA_ITEMS} 项议程"),
             format!("Enter 1 to {MAX_AGENDA_ITEMS} agenda items"),
         ];
-        return Err(Error::field(
-            "/agenda",
-            if input.agenda.is_empty() { "empty" } else { "too_long" },
-            messages,
-        ));
+        let code = if input.agenda.is_empty() { "empty" } else { "too_long" };
+        return Err(Error::field("/agenda", code, messages));
     }
     let mut agenda = Vec::new();
     for (index, item) in input.agenda.iter().enumerate() {

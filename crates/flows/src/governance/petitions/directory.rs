@@ -103,11 +103,8 @@ impl PhoneDirectory {
     }
 
     pub(super) fn seal(&self, ctx: &mut Context<'_>) -> Result<String> {
-        Ok(ctx.vault.seal_json(
-            ctx.rng,
-            StorageLocation(DIRECTORY_COLUMN, &self.petition_id),
-            &self.stored,
-        )?)
+        let location = StorageLocation(DIRECTORY_COLUMN, &self.petition_id);
+        Ok(ctx.vault.seal_json(ctx.rng, location, &self.stored)?)
     }
 
     /// Stores the numbers. The petition must be stored first.

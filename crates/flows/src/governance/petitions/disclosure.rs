@@ -80,9 +80,6 @@ pub(super) fn check_may_look_up(ctx: &mut Context<'_>, petition: &Petition) -> R
 /// Counts a name that is not on the roll. The petition must be locked.
 pub(super) fn count_unknown_name(ctx: &mut Context<'_>, petition: &Petition) -> Result<()> {
     let today = load_todays_unknown_names(ctx, petition)?;
-    Ok(petition::save_unknown_names(
-        ctx.conn,
-        &petition.row.id,
-        UnknownNames { count: today.count.saturating_add(1), ..today },
-    )?)
+    let names = UnknownNames { count: today.count.saturating_add(1), ..today };
+    Ok(petition::save_unknown_names(ctx.conn, &petition.row.id, names)?)
 }

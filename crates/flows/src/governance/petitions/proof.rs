@@ -105,12 +105,8 @@ pub(super) fn send_code_to_typed_number(
     phone: &str,
     address: Option<IpAddr>,
 ) -> Result<Zeroizing<String>> {
-    let sent = codes::send_to_typed_number(
-        ctx,
-        CodeScope { community, purpose: Purpose::Petition, subject },
-        phone,
-        address,
-    );
+    let scope = CodeScope { community, purpose: Purpose::Petition, subject };
+    let sent = codes::send_to_typed_number(ctx, scope, phone, address);
     take_challenge(ctx, sent)
 }
 

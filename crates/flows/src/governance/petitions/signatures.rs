@@ -55,11 +55,8 @@ pub fn is_entered_again(line: &RankedLine) -> bool {
 /// petition, so no roll is needed.
 fn list_lines(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
-    lines::load_ranked_responses(
-        ctx,
-        &petition.list,
-        &Electorate::new(None, Vec::new(), Weight::ZERO),
-    )
+    let no_roll = Electorate::new(None, Vec::new(), Weight::ZERO);
+    lines::load_ranked_responses(ctx, &petition.list, &no_roll)
 }
 
 /// The latest signature or withdrawal of each signer, in order of arrival.

@@ -89,13 +89,8 @@ pub fn send_code(
     if !petition.has_roll() {
         let phone = claimant.parse_declared_phone()?;
         claimant.validate_declared_area(Some(petition.entitled().area))?;
-        return proof::send_code_to_typed_number(
-            ctx,
-            community,
-            &to_phone_subject(petition, &phone),
-            &phone,
-            address,
-        );
+        let subject = to_phone_subject(petition, &phone);
+        return proof::send_code_to_typed_number(ctx, community, &subject, &phone, address);
     }
 
     let found = PhoneDirectory::open(ctx, petition)?.find_owner(ctx, community, &identity)?;
@@ -119,13 +114,8 @@ pub fn issue_pass(
     let signer = if petition.has_roll() {
         let directory = PhoneDirectory::open(ctx, petition)?;
         let found = directory.find_owner(ctx, community, &identity)?;
-        if let Err(refusal) = proof::check_code(
-            ctx,
-            community,
-            &to_owner_subject(petition, &identity, found.as_ref()),
-            challenge,
-            code,
-        )? {
+        let subject = to_owner_subject(petition, &identity, found.as_ref());
+        if let Err(refusal) = proof::check_code(ctx, community, &subject, challenge, code)? {
             return Ok(Err(refusal));
         }
 
@@ -192,14 +182,9 @@ pub fn sign_petition(
     };
 
     petition.lock_if_open(ctx)?;
-    let is_new = signatures::add_signature(
-        ctx,
-        petition,
-        voter,
-        Way::Phone,
-        Evidence::default(),
-        signer.note(),
-    )?;
+    let note = signer.note();
+    let is_new =
+        signatures::add_signature(ctx, petition, voter, Way::Phone, Evidence::default(), note)?;
     if !is_new
         && find_own_response(ctx, petition, signer)?
             .is_some_and(|line| signer.has_signed_for_other_flat(&line))

@@ -156,11 +156,8 @@ pub(crate) fn erase_or_postpone(ctx: &mut Context<'_>, community: &CommunityId) 
     let (is_held, ids) = list_due(ctx, community)?;
     for id in &ids {
         if is_held {
-            take_down::postpone_erasure(
-                ctx.conn,
-                id,
-                add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
-            )?;
+            let erase_at = add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1));
+            take_down::postpone_erasure(ctx.conn, id, erase_at)?;
         } else {
             take_down::erase_copy(ctx.conn, id)?;
         }

@@ -144,12 +144,8 @@ pub(super) fn hide_list(
         list_in_effect(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
     let location = TextLocation(Subject::List, id, 0);
     let recorded_scope = if is_title_removed { Scope::Everything } else { scope };
-    moderator.save_copy(
-        ctx,
-        &location,
-        recorded_scope,
-        copy_list(earlier_content, earlier_reason)?,
-    )?;
+    let original = copy_list(earlier_content, earlier_reason)?;
+    moderator.save_copy(ctx, &location, recorded_scope, original)?;
 
     list.save(ctx)?;
     if scope == Scope::Everything && !is_title_removed {
@@ -202,12 +198,8 @@ fn rewrite_results(
     for (id, content) in board::list_results(ctx, community)? {
         if content.link.as_ref() == Some(&link) {
             let original = copy_entry(ctx, &id, &content)?;
-            moderator.save_copy(
-                ctx,
-                &TextLocation(Subject::Entry, &id, 0),
-                Scope::Everything,
-                original,
-            )?;
+            let entry_location = TextLocation(Subject::Entry, &id, 0);
+            moderator.save_copy(ctx, &entry_location, Scope::Everything, original)?;
             let (title, text) = lists::ending::write_entry(ctx, list)?;
             board::replace_content(ctx, &id, &Remainder { title, text, ..content.to_remainder() })?;
         }
@@ -235,20 +227,13 @@ pub(super) fn hide_comment(
 
     let location = TextLocation(Subject::Comment, &list.row.id, number);
     let fields = Some(column::to_json(COPY_COLUMN, &answer)?);
-    moderator.save_copy(
-        ctx,
-        &location,
-        Scope::Text,
-        Original { fields, ..copy_answer(number, &answer) },
-    )?;
+    let original = Original { fields, ..copy_answer(number, &answer) };
+    moderator.save_copy(ctx, &location, Scope::Text, original)?;
 
     REMOVED_TEXT.clone_into(&mut answer.text);
     answer.reason = None;
-    named_list::set_answer(
-        ctx.conn,
-        &comment.row.id,
-        &column::to_json("list_comments.answer", &answer)?,
-    )?;
+    let json = column::to_json("list_comments.answer", &answer)?;
+    named_list::set_answer(ctx.conn, &comment.row.id, &json)?;
     moderator.log(ctx, &location, Scope::Text)
 }
 

@@ -73,14 +73,12 @@ fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<Str
 
     let issues = list_subject_ids(rows, &[Subject::Issue]);
     for issue in issue::list_by_ids(ctx.conn, &Vec::from_iter(&issues))? {
-        names.insert(
-            issue.id.into(),
-            SubjectName {
-                number: Some(issue.number),
-                kind: None,
-                title: issue.summary.unwrap_or_default(),
-            },
-        );
+        let name = SubjectName {
+            number: Some(issue.number),
+            kind: None,
+            title: issue.summary.unwrap_or_default(),
+        };
+        names.insert(issue.id.into(), name);
     }
 
     Ok(names)

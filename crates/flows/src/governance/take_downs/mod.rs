@@ -173,12 +173,8 @@ pub(crate) fn keep_replaced_answer(
     }
 
     let location = TextLocation(Subject::Comment, &list.row.id, number);
-    Moderator::new(ctx, access, None, String::new())?.save_copy(
-        ctx,
-        &location,
-        Scope::Replaced,
-        hide::copy_answer(number, earlier),
-    )
+    let moderator = Moderator::new(ctx, access, None, String::new())?;
+    moderator.save_copy(ctx, &location, Scope::Replaced, hide::copy_answer(number, earlier))
 }
 
 /// Archives a locked issue's current summary if it differs from `summary`.
@@ -193,12 +189,8 @@ pub(super) fn keep_replaced_summary(
     };
     let original =
         Original::of_text(format!("议事厅第 {} 号的摘要", issue.number), earlier.to_owned());
-    Moderator::new(ctx, access, None, String::new())?.save_copy(
-        ctx,
-        &TextLocation(Subject::Issue, &issue.id, 0),
-        Scope::Replaced,
-        original,
-    )
+    let moderator = Moderator::new(ctx, access, None, String::new())?;
+    moderator.save_copy(ctx, &TextLocation(Subject::Issue, &issue.id, 0), Scope::Replaced, original)
 }
 
 /// The public take-down status of one text.

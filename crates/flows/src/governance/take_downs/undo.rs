@@ -132,21 +132,15 @@ fn restore_content(
         Subject::Entry => {
             restore_entry(ctx, &BoardEntryId::new(id), &frozen.ok_or(Refusal::TakeDownStays)?)
         }
-        Subject::List => restore_list(
-            ctx,
-            access,
-            role,
-            &NamedListId::new(id),
-            &fields.ok_or(Refusal::TakeDownStays)?,
-        ),
+        Subject::List => {
+            let fields = fields.ok_or(Refusal::TakeDownStays)?;
+            restore_list(ctx, access, role, &NamedListId::new(id), &fields)
+        }
         Subject::Comment => {
             let comment = named_list::find_comment(ctx.conn, &NamedListId::new(id), row.part)?
                 .ok_or(Error::NotFound)?;
-            Ok(named_list::set_answer(
-                ctx.conn,
-                &comment.id,
-                &fields.ok_or(Refusal::TakeDownStays)?,
-            )?)
+            let answer = fields.ok_or(Refusal::TakeDownStays)?;
+            Ok(named_list::set_answer(ctx.conn, &comment.id, &answer)?)
         }
         Subject::Petition => {
             let mut list = lists::load_unchecked(ctx, access.community(), &NamedListId::new(id))?;

@@ -104,11 +104,8 @@ fn build_member(
                 ),
             ];
             let holding = sales::find_holding(ctx, community, number, &unit, name_on_roll)?;
-            Some(
-                holding.ok_or_else(|| {
-                    Error::field(format!("{pointer}/unit"), "not_on_roll", messages)
-                })?,
-            )
+            let pointer = format!("{pointer}/unit");
+            Some(holding.ok_or_else(|| Error::field(pointer, "not_on_roll", messages))?)
         }
     };
 
@@ -139,11 +136,8 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
         return Err(Error::field("/seats", "seats", messages));
     }
     if new_term.members.iter().filter(|member| member.office == Office::Director).count() > 1 {
-        return Err(Error::field(
-            "/members",
-            "directors",
-            ["主任只能有一位", "There can be only one committee director"],
-        ));
+        let messages = ["主任只能有一位", "There can be only one committee director"];
+        return Err(Error::field("/members", "directors", messages));
     }
     fields::check_all(&[
         new_term

@@ -97,24 +97,17 @@ pub(super) fn build_manual_event(
 ) -> Result<Event> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if day.is_some_and(|day| day > today) {
-        return Err(Error::field(
-            "/day",
-            "future",
-            [
-                "这一天还没有到；请到那天再登记",
-                "This date is in the future. Record the change once it has happened",
-            ],
-        ));
+        let messages = [
+            "这一天还没有到；请到那天再登记",
+            "This date is in the future. Record the change once it has happened",
+        ];
+        return Err(Error::field("/day", "future", messages));
     }
     if stored_term.term.has_ended(today) {
         return Err(Refusal::TermEnded.into());
     }
-    Ok(Event::new(
-        ctx.new_uuid(),
-        kind,
-        member,
-        day.unwrap_or(today.max(stored_term.term.starts_on)),
-    ))
+    let day = day.unwrap_or(today.max(stored_term.term.starts_on));
+    Ok(Event::new(ctx.new_uuid(), kind, member, day))
 }
 
 /// Records that a member left or joined on `day`, by default today.

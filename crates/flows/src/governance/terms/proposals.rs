@@ -246,14 +246,8 @@ fn apply(
     match change {
         Change::NewTerm(term) => {
             let community = stored_term.community.clone();
-            *stored_term = entry::begin_term(
-                ctx,
-                &community,
-                by,
-                Some(stored_term.clone()),
-                *term,
-                is_checked,
-            )?;
+            let previous = Some(stored_term.clone());
+            *stored_term = entry::begin_term(ctx, &community, by, previous, *term, is_checked)?;
             return Ok(());
         }
         Change::Settings(settings) => entry::apply_settings(ctx, stored_term, by, &settings)?,
@@ -410,12 +404,8 @@ pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
     }
 
     let details = [("proposal", id.into())];
-    stored_term.log(
-        ctx,
-        Some(&access.caller().account),
-        Action::TermProposalConfirmed,
-        &details,
-    )?;
+    let by = Some(&access.caller().account);
+    stored_term.log(ctx, by, Action::TermProposalConfirmed, &details)?;
 
     let Proposal { by, waits_for, change, .. } = proposal;
     let by = AccountId::new(by);

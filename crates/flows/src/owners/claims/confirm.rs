@@ -121,15 +121,8 @@ pub(crate) fn confirm(
             let phones: GivenPhones =
                 given.map(|given| (holder.clone(), given)).into_iter().collect();
             let amendment = Amendment { change, phones };
-            rolls::amend(
-                ctx,
-                access,
-                base,
-                amendment,
-                cause,
-                &format!("业主登记 {}", claim.number),
-            )?
-            .id
+            let reason = format!("业主登记 {}", claim.number);
+            rolls::amend(ctx, access, base, amendment, cause, &reason)?.id
         }
         None => {
             let latest = rolls::lock_latest_version(ctx, access.community())?

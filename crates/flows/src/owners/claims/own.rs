@@ -138,16 +138,12 @@ fn belongs_to(
     owner: &Owner,
     phone: Option<&Zeroizing<String>>,
 ) -> bool {
-    holder.map_or_else(
-        || {
-            phone == Some(&person.phone)
-                && name::is_same(&typed::name(&person.name), &typed::name(&owner.name))
-        },
-        |holder| {
-            *holder == owner.holder
-                && (owner.phone_lender.is_none() || phone == Some(&person.phone))
-        },
-    )
+    let is_same_phone = phone == Some(&person.phone);
+    let Some(holder) = holder else {
+        return is_same_phone
+            && name::is_same(&typed::name(&person.name), &typed::name(&owner.name));
+    };
+    *holder == owner.holder && (owner.phone_lender.is_none() || is_same_phone)
 }
 
 /// Loads the claims whose holder key and personal data satisfy `is_own`, newest first.

@@ -186,12 +186,9 @@ pub(crate) fn check(
         let mut candidates = Vec::new();
         for phone in code.phone.into_iter().chain(code.takes_operators.then_some(OPERATOR)) {
             let recipient_digest = digest_recipient(ctx, account, phone);
-            candidates.extend(staff_code::increment_attempts(
-                ctx.conn,
-                &recipient_digest,
-                ctx.now,
-                MAX_ATTEMPTS,
-            )?);
+            let rows =
+                staff_code::increment_attempts(ctx.conn, &recipient_digest, ctx.now, MAX_ATTEMPTS)?;
+            candidates.extend(rows);
         }
         if candidates.is_empty() {
             return Ok(Err(Refusal::CodeWorthless));

@@ -181,13 +181,8 @@ impl<'c> Batch<'c> {
 
         outcome.changed =
             outcome.changed.saturating_add(usize::from(is_changed || departed.is_some()));
-        outcome.old_numbers.extend(
-            earlier
-                .iter()
-                .filter(|other| differs(other))
-                .filter_map(Record::old_number)
-                .chain(departed),
-        );
+        let differing = earlier.iter().filter(|other| differs(other));
+        outcome.old_numbers.extend(differing.filter_map(Record::old_number).chain(departed));
     }
 
     pub(super) fn is_edited(&self) -> bool {

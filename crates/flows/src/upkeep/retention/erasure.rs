@@ -114,14 +114,8 @@ fn list_expiries(
     }
 
     for (id, started_at) in roll_import::list_open_imports(ctx.conn, community)? {
-        expiry_by_id.insert(
-            id.into(),
-            Expiry {
-                kind: Kind::Import,
-                at: add_days(started_at, IMPORT_RETENTION_DAYS),
-                depends_on: Vec::new(),
-            },
-        );
+        let at = add_days(started_at, IMPORT_RETENTION_DAYS);
+        expiry_by_id.insert(id.into(), Expiry { kind: Kind::Import, at, depends_on: Vec::new() });
     }
 
     Ok(expiry_by_id)
@@ -185,16 +179,10 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Erasur
         });
     }
 
-    plan.to_erase.extend(
-        claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?
-            .into_iter()
-            .map(|id| (Kind::Claim, id.into())),
-    );
-    plan.to_erase.extend(
-        issue::list_expiring(ctx.conn, community, ctx.now)?
-            .into_iter()
-            .map(|(id, _)| (Kind::Issue, id.into())),
-    );
+    let claims = claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?;
+    plan.to_erase.extend(claims.into_iter().map(|id| (Kind::Claim, id.into())));
+    let issues = issue::list_expiring(ctx.conn, community, ctx.now)?;
+    plan.to_erase.extend(issues.into_iter().map(|(id, _)| (Kind::Issue, id.into())));
     Ok(plan)
 }
 

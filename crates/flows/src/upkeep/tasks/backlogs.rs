@@ -259,12 +259,8 @@ pub(super) fn load_community_backlogs(
     let law = law::of_community(&community)?;
     let polls: Vec<PollBacklogs> =
         ids.iter().map(|id| load_poll(ctx, access, law, scope, id)).collect::<Result<_, _>>()?;
-    let duties = duties::list_open_duties(
-        ctx,
-        access,
-        &community,
-        polls.iter().flat_map(|poll| poll.duties.clone()).collect(),
-    )?;
+    let poll_duties = polls.iter().flat_map(|poll| poll.duties.clone()).collect();
+    let duties = duties::list_open_duties(ctx, access, &community, poll_duties)?;
 
     let group_deadline = communities::group_deadline(&community)?;
     let plan = if all_polls.is_empty() {

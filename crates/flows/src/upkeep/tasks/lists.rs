@@ -62,13 +62,8 @@ const SEE_RESULT: Template = Template {
 
 pub(super) fn find_reminder(list: &RunningList, today: Date) -> Option<Task> {
     let last_day = list.last_day.filter(|day| count_days(today, *day) < REMINDER_DAYS)?;
-    Some(
-        REMIND_OWNERS
-            .build()
-            .with_due(Some(last_day))
-            .with_name(&list.title)
-            .with_subject(&list.id),
-    )
+    let task = REMIND_OWNERS.build().with_due(Some(last_day));
+    Some(task.with_name(&list.title).with_subject(&list.id))
 }
 
 pub(super) fn list_tasks_after_deadline(
@@ -76,12 +71,8 @@ pub(super) fn list_tasks_after_deadline(
     community: &Community,
 ) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
-    for row in rows::list_consultations_past_deadline(
-        ctx.conn,
-        &community.id,
-        ctx.now,
-        ctx.now - RESULT_TASK_TTL,
-    )? {
+    let since = ctx.now - RESULT_TASK_TTL;
+    for row in rows::list_consultations_past_deadline(ctx.conn, &community.id, ctx.now, since)? {
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
         let task = if row.ended_at.is_some() {
             SEE_RESULT.build()

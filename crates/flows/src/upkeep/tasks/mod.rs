@@ -113,13 +113,8 @@ pub fn load(
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx, sms_health::Audience::Staff)?;
     let today = communities::local_date(&community, ctx.now)?;
-    let backlogs = backlogs::load_community_backlogs(
-        ctx,
-        access,
-        community,
-        &outage,
-        if sees_all_tasks { WorkScope::Community } else { WorkScope::Own },
-    )?;
+    let scope = if sees_all_tasks { WorkScope::Community } else { WorkScope::Own };
+    let backlogs = backlogs::load_community_backlogs(ctx, access, community, &outage, scope)?;
     let term =
         if sees_all_tasks { committee::find_current(ctx, access.community())? } else { None };
     let open_duties = list_all_duties(ctx, access, &backlogs)?;

@@ -311,12 +311,8 @@ fn find_late_start_task(poll: &Poll, now: Timestamp) -> Result<Option<Task>> {
 
     let Some(first_day) = poll.find_expected_start(now) else { return Ok(None) };
     let [zh, en] = days::format_day(first_day, polls::local_day(poll, now)?);
-    Ok(Some(
-        words::AWAIT_NOTICE
-            .build()
-            .with_words([zh.as_str(), en.as_str()])
-            .with_step(StepAction::Open),
-    ))
+    let task = words::AWAIT_NOTICE.build().with_words([zh.as_str(), en.as_str()]);
+    Ok(Some(task.with_step(StepAction::Open)))
 }
 
 /// Returns the task for whatever keeps voting from starting automatically.

@@ -464,11 +464,8 @@ fn describe_reviews(
     facts: &PollFacts<'_>,
     waiting: i64,
 ) -> Result<Option<Task>> {
-    let done = nominations::count_awaiting_other_reviewer(
-        ctx,
-        facts.poll,
-        &facts.counted.access.caller().account,
-    )?;
+    let caller = &facts.counted.access.caller().account;
+    let done = nominations::count_awaiting_other_reviewer(ctx, facts.poll, caller)?;
     let left = waiting.saturating_sub(i64::try_from(done)?);
     if left > 0 {
         return Ok(describe_backlog(BacklogKind::Nominations, left));

@@ -312,11 +312,8 @@ pub(super) fn list_open_consultations(
         let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
         let last_day = communities::local_date(community, closes_at.just_before())?;
         let note = if ctx.now < opens_at {
-            fill_day(
-                ["{}开始", "Begins on {}"],
-                communities::local_date(community, opens_at)?,
-                today,
-            )
+            let day = communities::local_date(community, opens_at)?;
+            fill_day(["{}开始", "Begins on {}"], day, today)
         } else {
             let count = named_list::count_lines(ctx.conn, &row.id)?;
             let [zh, en] = fill_day(["{}截止", "ends on {}"], last_day, today);

@@ -133,13 +133,8 @@ async fn run_tunnel(
     // The two sides exchange small messages in turn, so buffering would only add delay.
     client.set_nodelay(true)?;
     with_timeout(url.connect_timeout, relay_startup(&mut client, &mut remote)).await??;
-    relay(
-        client,
-        remote,
-        url.connect_timeout.map_or(RESPONSE_TIMEOUT, |limit| limit.min(RESPONSE_TIMEOUT)),
-        &shared,
-    )
-    .await;
+    let timeout = url.connect_timeout.map_or(RESPONSE_TIMEOUT, |limit| limit.min(RESPONSE_TIMEOUT));
+    relay(client, remote, timeout, &shared).await;
     Ok(())
 }
 
