@@ -30,8 +30,7 @@ use yepiao_store::owners::sms_count::PETITION_SHARES;
 
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
-use crate::accounts::join::PHONE_COLUMN as ACCOUNT_PHONE;
+use crate::accounts::{communities, me};
 use crate::base::prelude::*;
 use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
@@ -126,14 +125,7 @@ impl<'m> NewMessage<'m> {
 
     /// A reminder to vote, which expires when the voting ends.
     pub const fn reminder(phone: Option<&'m str>, ends_at: Option<Timestamp>) -> Self {
-        Self {
-            kind: Topic::Reminder,
-            phone,
-            values: &[],
-            recipient: None,
-            not_before: Timestamp::EPOCH,
-            expires_at: ends_at,
-        }
+        Self { expires_at: ends_at, ..Self::about(Topic::Reminder, phone) }
     }
 }
 
@@ -192,12 +184,8 @@ fn queue_covered(
     message::add(ctx.conn, &rows)?;
 
     for batch in rows.chunk_by(|a, b| budget_share(a.kind) == budget_share(b.kind)) {
-        sms_budget::assign(
-            ctx,
-            &community,
-            batch,
-            batch.first().map_or(Share::Notices, |row| budget_share(row.kind)),
-        )?;
+        let share = batch.first().map_or(Share::Notices, |row| budget_share(row.kind));
+        sms_budget::assign(ctx, &community, batch, share)?;
     }
     Ok(rows.into_iter().map(|row| row.id).collect())
 }
@@ -261,11 +249,8 @@ fn build_row(
 ) -> message::Message {
     let id = ctx.new_id();
     let latest_at = ctx.now + MESSAGE_TTL;
-    let earliest_at = send_times::send_at(
-        new.kind.purpose(),
-        ctx.now,
-        communities::utc_offset(&community.time_zone),
-    );
+    let offset = communities::utc_offset(&community.time_zone);
+    let earliest_at = send_times::send_at(new.kind.purpose(), ctx.now, offset);
     let (sealed, delivery) = match seal_message(ctx, &id, new) {
         Ok(sealed) => (Some(sealed), Delivery::new(earliest_at.max(new.not_before).as_millis())),
         Err(reason) => (None, Delivery::Failed { at: ctx.now.as_millis(), because: reason }),
@@ -353,10 +338,8 @@ pub fn send_test_message(
     access: &CommunityAccess,
 ) -> Result<message::Message> {
     let account_id = &access.caller().account;
-    let sealed = account::by_id(ctx.conn, account_id)?
-        .and_then(|account| account.phone)
-        .ok_or(Refusal::NoPhone)?;
-    let phone = ctx.vault.open_text(StorageLocation(ACCOUNT_PHONE, account_id), &sealed)?;
+    let row = account::by_id(ctx.conn, account_id)?.ok_or(Refusal::NoPhone)?;
+    let phone = me::open_phone(ctx, &row)?.ok_or(Refusal::NoPhone)?;
 
     let payer = stored_bytes::find_payer(ctx.conn, access.community())?;
     let key = ctx.vault.keyed_digest("test_messages", &[payer.as_str()]);

@@ -148,13 +148,8 @@ pub fn claim_due(
 
         let goal = claimed.len().saturating_add(wanted);
         // Fetch extra ids, because some may be postponed or claimed by another instance.
-        for id in list_due(
-            ctx.conn,
-            &topics,
-            is_urgent,
-            ctx.now,
-            i64::try_from(wanted)?.saturating_add(BATCH_SIZE),
-        )? {
+        let limit = i64::try_from(wanted)?.saturating_add(BATCH_SIZE);
+        for id in list_due(ctx.conn, &topics, is_urgent, ctx.now, limit)? {
             claimed.extend(claim(ctx, &id, observes_quiet_hours)?);
             if claimed.len() == goal {
                 break;
@@ -203,11 +198,8 @@ fn claim(
 /// attempt used up.
 fn postpone(ctx: &mut Context<'_>, row: &Message, pause: TimeDelta) -> Result<Delivery> {
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let at = send_times::send_at(
-        row.kind.purpose(),
-        ctx.now + pause,
-        communities::utc_offset(&community.time_zone),
-    );
+    let offset = communities::utc_offset(&community.time_zone);
+    let at = send_times::send_at(row.kind.purpose(), ctx.now + pause, offset);
     Ok(Delivery::Waiting {
         failed: u32::try_from(row.failures).unwrap_or(u32::MAX),
         at: at.as_millis(),
@@ -418,19 +410,14 @@ fn transition(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()
 }
 
 fn delivery_state(row: &Message) -> Result<Delivery> {
-    let failures = u32::try_from(row.failures).unwrap_or(u32::MAX);
+    let failed = u32::try_from(row.failures).unwrap_or(u32::MAX);
+    let at = row.at.as_millis();
     Ok(match (row.state, row.because) {
-        (MessageStatus::Waiting, _) => {
-            Delivery::Waiting { failed: failures, at: row.at.as_millis() }
-        }
-        (MessageStatus::Sending, _) => {
-            Delivery::Sending { failed: failures, since: row.at.as_millis() }
-        }
-        (MessageStatus::Accepted, _) => Delivery::Accepted { at: row.at.as_millis() },
-        (MessageStatus::Delivered, _) => Delivery::Delivered { at: row.at.as_millis() },
-        (MessageStatus::Failed, Some(because)) => {
-            Delivery::Failed { at: row.at.as_millis(), because }
-        }
+        (MessageStatus::Waiting, _) => Delivery::Waiting { failed, at },
+        (MessageStatus::Sending, _) => Delivery::Sending { failed, since: at },
+        (MessageStatus::Accepted, _) => Delivery::Accepted { at },
+        (MessageStatus::Delivered, _) => Delivery::Delivered { at },
+        (MessageStatus::Failed, Some(because)) => Delivery::Failed { at, because },
         _ => return Err(inconsistent(&row.id, "has an unknown state")),
     })
 }

@@ -62,7 +62,10 @@ fn parse_remainder(row: &BoardEntryRow) -> Result<Option<Remainder>> {
         .transpose()?)
 }
 
-fn parse_figures(row: &BoardEntryRow, content: Option<&str>) -> Result<Option<Remainder>> {
+pub(super) fn parse_figures(
+    row: &BoardEntryRow,
+    content: Option<&str>,
+) -> Result<Option<Remainder>> {
     match content {
         Some(text) => Ok(Some(column::from_json::<Content>(CONTENT_COLUMN, text)?.to_remainder())),
         None => parse_remainder(row),
@@ -75,27 +78,14 @@ pub(super) fn replace_content(
     id: &BoardEntryId,
     remainder: &Remainder,
 ) -> Result<()> {
-    Ok(board::take_down(
-        ctx.conn,
-        id,
-        &remainder.title,
-        &column::to_json(REMAINDER_COLUMN, remainder)?,
-        ctx.now,
-    )?)
+    let json = column::to_json(REMAINDER_COLUMN, remainder)?;
+    Ok(board::take_down(ctx.conn, id, &remainder.title, &json, ctx.now)?)
 }
 
 fn find_content(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<Content>> {
     Ok(board::find_content(ctx.conn, id)?
         .map(|text| column::from_json(CONTENT_COLUMN, &text))
         .transpose()?)
-}
-
-/// The id of the entry that replaces this one.
-pub(crate) fn find_correction(
-    ctx: &mut Context<'_>,
-    id: &BoardEntryId,
-) -> Result<Option<BoardEntryId>> {
-    Ok(board::find_correction(ctx.conn, id)?)
 }
 
 /// Returns an entry. The caller must already have checked that the user may see the community.
@@ -113,7 +103,7 @@ pub fn load_entry(
     {
         content.signature.push_str(&remark);
     }
-    Ok(PostedEntry { row, content, corrected_by: find_correction(ctx, id)? })
+    Ok(PostedEntry { row, content, corrected_by: board::find_correction(ctx.conn, id)? })
 }
 
 /// Returns the exact JSON from which an entry's digest was computed.
@@ -283,12 +273,8 @@ pub fn load_shares(
     settlement: &Settlement,
 ) -> Result<(Poll, Arc<ShareTable>)> {
     let (poll, _) = polls::load_public(ctx, &PollId::new(&settlement.poll))?;
-    let table = approved_costs::split_any_final_sum(
-        ctx,
-        &poll,
-        settlement.item.into(),
-        settlement.final_sum,
-    )?;
+    let item = settlement.item.into();
+    let table = approved_costs::split_any_final_sum(ctx, &poll, item, settlement.final_sum)?;
     Ok((poll, table))
 }
 

@@ -51,13 +51,8 @@ pub fn create_draft(
     }
 
     let content = validate_content(ctx, access.community(), purpose, input)?;
-    let list = lists::insert_draft(
-        ctx,
-        access.community(),
-        purpose,
-        content,
-        Some(&access.caller().account),
-    )?;
+    let author = Some(&access.caller().account);
+    let list = lists::insert_draft(ctx, access.community(), purpose, content, author)?;
     trace::log_action(ctx, access, &list, Action::ListDrafted, &[])?;
     Ok(list)
 }
@@ -124,11 +119,8 @@ fn validate_content(
     };
     fields::accept_all!(title, text);
     if !(1..=MAX_DAYS).contains(&days) {
-        return Err(Error::field(
-            "/days",
-            "out_of_range",
-            [format!("请填 1 到 {MAX_DAYS} 天"), format!("Enter 1 to {MAX_DAYS} days")],
-        ));
+        let messages = [format!("请填 1 到 {MAX_DAYS} 天"), format!("Enter 1 to {MAX_DAYS} days")];
+        return Err(Error::field("/days", "out_of_range", messages));
     }
 
     let (questions, subject) = match purpose {
@@ -222,7 +214,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
     let mut valid = Vec::new();
     for (index, question) in questions.iter().enumerate() {
         let pointer = format!("/questions/{index}");
-        let text = validate_line(format!("{pointer}/text"), &question.text, MAX_QUESTION_LEN)?;
+        let text = fields::line_at(format!("{pointer}/text"), &question.text, MAX_QUESTION_LEN)?;
         if !(2..=MAX_OPTIONS).contains(&question.options.len()) {
             let messages = [
                 format!("每个问题要有 2 到 {MAX_OPTIONS} 个选项"),
@@ -234,7 +226,7 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
         let mut options = Vec::new();
         for (position, option) in question.options.iter().enumerate() {
             let pointer = format!("{pointer}/options/{position}");
-            let option = validate_line(pointer.clone(), option, MAX_OPTION_LEN)?;
+            let option = fields::line_at(pointer.clone(), option, MAX_OPTION_LEN)?;
             if options.contains(&option) {
                 return Err(Error::field(
                     pointer,
@@ -249,9 +241,4 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
     }
 
     Ok(valid)
-}
-
-/// Validates a single-line text like [`fields::line`], for a field inside an array.
-fn validate_line(pointer: String, text: &str, max_len: usize) -> Result<String> {
-    fields::line("", text, max_len).map_err(|refusal| fields::attach_json_pointer(pointer, refusal))
 }

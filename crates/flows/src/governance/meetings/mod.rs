@@ -17,7 +17,6 @@ use yepiao_store::voting::count;
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, communities};
-use crate::base::law;
 use crate::base::prelude::*;
 use crate::governance::board::NewEntry;
 
@@ -39,11 +38,8 @@ pub struct LawAndDate {
 }
 
 pub fn load_law_and_date(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<LawAndDate> {
-    let community = communities::get(ctx, access)?;
-    Ok(LawAndDate {
-        today: communities::local_date(&community, ctx.now)?,
-        law: law::of_community(&community)?,
-    })
+    let (law, today) = committee::load_law_and_today(ctx, access.community())?;
+    Ok(LawAndDate { today, law })
 }
 
 pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
@@ -139,11 +135,8 @@ fn save_and_log(
     row.called_on = meeting.called_on.map(StoredDate::from);
     row.plan = column::to_json(PLAN_COLUMN, &meeting.plan)?;
     if let Some(minutes) = &meeting.minutes {
-        row.minutes = Some(ctx.vault.seal_json(
-            ctx.rng,
-            StorageLocation(MINUTES_COLUMN, &row.id),
-            minutes,
-        )?);
+        let location = StorageLocation(MINUTES_COLUMN, &row.id);
+        row.minutes = Some(ctx.vault.seal_json(ctx.rng, location, minutes)?);
     }
 
     meeting::update(ctx.conn, row)?;

@@ -78,10 +78,8 @@ pub(super) fn build_declared_voter(
         key: derive_signer_key(ctx, petition, source),
         units: vec![flat::read_declared(&identity.unit)],
         names: vec![typed::name(&identity.name)],
-        masked_name: String::new(),
-        is_owner_unknown: false,
-        holders: Vec::new(),
         area,
+        ..ListVoter::default()
     }
 }
 
@@ -107,12 +105,8 @@ pub(super) fn send_code_to_typed_number(
     phone: &str,
     address: Option<IpAddr>,
 ) -> Result<Zeroizing<String>> {
-    let sent = codes::send_to_typed_number(
-        ctx,
-        CodeScope { community, purpose: Purpose::Petition, subject },
-        phone,
-        address,
-    );
+    let scope = CodeScope { community, purpose: Purpose::Petition, subject };
+    let sent = codes::send_to_typed_number(ctx, scope, phone, address);
     take_challenge(ctx, sent)
 }
 

@@ -55,11 +55,8 @@ pub fn is_entered_again(line: &RankedLine) -> bool {
 /// petition, so no roll is needed.
 fn list_lines(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
-    lines::load_ranked_responses(
-        ctx,
-        &petition.list,
-        &Electorate::new(None, Vec::new(), Weight::ZERO),
-    )
+    let no_roll = Electorate::new(None, Vec::new(), Weight::ZERO);
+    lines::load_ranked_responses(ctx, &petition.list, &no_roll)
 }
 
 /// The latest signature or withdrawal of each signer, in order of arrival.
@@ -161,12 +158,6 @@ pub fn list_doubtful_withdrawals(
     Ok(lines)
 }
 
-pub(crate) fn sum_people_and_area(areas: impl IntoIterator<Item = u64>) -> Result<Weight> {
-    let sum =
-        areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
-    Ok(sum.ok_or(InternalError::Bug("a petition's signers exceed the maximum weight"))?)
-}
-
 /// The number of signers and their total area.
 pub fn count_signers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Weight> {
     match &petition.list.figures.totals {
@@ -181,10 +172,8 @@ pub(super) fn to_voter(line: &RankedLine) -> ListVoter {
         key: line.row.voter.clone(),
         units: line.content.units.clone(),
         names: line.content.names.clone(),
-        masked_name: String::new(),
-        is_owner_unknown: false,
-        holders: Vec::new(),
         area: line.content.area,
+        ..ListVoter::default()
     }
 }
 

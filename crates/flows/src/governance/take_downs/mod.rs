@@ -106,7 +106,9 @@ impl<'a> Moderator<'a> {
             undone_by: None,
         };
         take_down::add(ctx.conn, &row)?;
-        copies::seal_new(ctx, &row.id, original, &self.reason)
+        let copy =
+            copies::RetainedCopy { original, reason: self.reason.clone(), readers: Vec::new() };
+        copies::seal(ctx, &row.id, &copy)
     }
 
     /// Writes the audit entry for a list or a comment. Board entries and replies have their own
@@ -171,12 +173,8 @@ pub(crate) fn keep_replaced_answer(
     }
 
     let location = TextLocation(Subject::Comment, &list.row.id, number);
-    Moderator::new(ctx, access, None, String::new())?.save_copy(
-        ctx,
-        &location,
-        Scope::Replaced,
-        hide::copy_answer(number, earlier),
-    )
+    let moderator = Moderator::new(ctx, access, None, String::new())?;
+    moderator.save_copy(ctx, &location, Scope::Replaced, hide::copy_answer(number, earlier))
 }
 
 /// Archives a locked issue's current summary if it differs from `summary`.
@@ -191,12 +189,8 @@ pub(super) fn keep_replaced_summary(
     };
     let original =
         Original::of_text(format!("议事厅第 {} 号的摘要", issue.number), earlier.to_owned());
-    Moderator::new(ctx, access, None, String::new())?.save_copy(
-        ctx,
-        &TextLocation(Subject::Issue, &issue.id, 0),
-        Scope::Replaced,
-        original,
-    )
+    let moderator = Moderator::new(ctx, access, None, String::new())?;
+    moderator.save_copy(ctx, &TextLocation(Subject::Issue, &issue.id, 0), Scope::Replaced, original)
 }
 
 /// The public take-down status of one text.

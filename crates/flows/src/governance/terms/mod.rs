@@ -36,6 +36,7 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::rules::{DayUnit, Period};
 use yepiao_store::accounts::community;
+use yepiao_store::governance::board::find_correction;
 use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId};
 
 use crate::accounts::committee::load_law_and_today;
@@ -44,10 +45,11 @@ use crate::governance::board::{self, NewEntry};
 use crate::{Context, Error, Result, ResultExt as _};
 
 /// A notice about the committee.
+#[derive(Default)]
 struct Announcement {
     title_and_text: (String, String),
-    /// The number of days for which the notice must be displayed.
-    days: u16,
+    /// The number of days on display, if not the legal period for a notice about the members.
+    days: Option<u16>,
     /// The id of the earlier notice that this one corrects.
     corrects: Option<BoardEntryId>,
 }
@@ -61,7 +63,8 @@ fn post_announcement(
     announcement: Announcement,
 ) -> Result<BoardEntryId> {
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
-    let (_, today) = load_law_and_today(ctx, community_id)?;
+    let (law, today) = load_law_and_today(ctx, community_id)?;
+    let days = days.unwrap_or(law.members_notice_days.value);
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let rules =
         community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
@@ -73,7 +76,7 @@ fn post_announcement(
 
     // An entry can be corrected only once, and staff may already have corrected this one manually.
     let corrects = match corrects {
-        Some(id) => board::find_correction(ctx, &id)?.is_none().then_some(id),
+        Some(id) => find_correction(ctx.conn, &id)?.is_none().then_some(id),
         None => None,
     };
 

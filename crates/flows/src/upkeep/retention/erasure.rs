@@ -12,10 +12,10 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use yepiao_assembly::list::Purpose;
 use yepiao_store::StoreError;
-use yepiao_store::accounts::community;
+use yepiao_store::accounts::{community, known_browser, staff_code};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
-use yepiao_store::owners::{claim, roll, roll_import};
+use yepiao_store::owners::{claim, code, roll, roll_import};
 pub use yepiao_store::upkeep::erasure::Kind;
 use yepiao_store::upkeep::erasure::{self, Erasure};
 use yepiao_store::upkeep::{task, wipe};
@@ -23,7 +23,7 @@ use yepiao_store::voting::{poll, voter};
 
 use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::accounts::{community_rules, idempotency, known_browsers, sign_in_log};
+use crate::accounts::{community_rules, idempotency, sign_in_log};
 use crate::base::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
     add_days, add_years,
@@ -37,7 +37,7 @@ use crate::voting::convening::{annexes, polls};
 use crate::voting::results::{disclosure, objections};
 
 /// The erasure work that is due now in a community.
-#[derive(Default)]
+#[derive(Default, PartialEq, Eq)]
 struct ErasurePlan {
     /// Erasure announcements to withdraw because they are no longer valid.
     to_withdraw: Vec<String>,
@@ -114,14 +114,8 @@ fn list_expiries(
     }
 
     for (id, started_at) in roll_import::list_open_imports(ctx.conn, community)? {
-        expiry_by_id.insert(
-            id.into(),
-            Expiry {
-                kind: Kind::Import,
-                at: add_days(started_at, IMPORT_RETENTION_DAYS),
-                depends_on: Vec::new(),
-            },
-        );
+        let at = add_days(started_at, IMPORT_RETENTION_DAYS);
+        expiry_by_id.insert(id.into(), Expiry { kind: Kind::Import, at, depends_on: Vec::new() });
     }
 
     Ok(expiry_by_id)
@@ -185,16 +179,10 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Erasur
         });
     }
 
-    plan.to_erase.extend(
-        claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?
-            .into_iter()
-            .map(|id| (Kind::Claim, id.into())),
-    );
-    plan.to_erase.extend(
-        issue::list_expiring(ctx.conn, community, ctx.now)?
-            .into_iter()
-            .map(|(id, _)| (Kind::Issue, id.into())),
-    );
+    let claims = claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?;
+    plan.to_erase.extend(claims.into_iter().map(|id| (Kind::Claim, id.into())));
+    let issues = issue::list_expiring(ctx.conn, community, ctx.now)?;
+    plan.to_erase.extend(issues.into_iter().map(|(id, _)| (Kind::Issue, id.into())));
     Ok(plan)
 }
 
@@ -210,23 +198,7 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         return Ok(true);
     }
 
-    let ErasurePlan {
-        to_withdraw: withdraw,
-        to_announce: announce,
-        to_erase: erase,
-        petitions_to_erase,
-        claims_to_postpone: postpone,
-        issues_to_postpone,
-        unused_annexes,
-        id_photos,
-    } = plan_erasure(ctx, community)?;
-
-    let postpones_nothing = postpone.is_empty() && issues_to_postpone.is_empty();
-    let erases_nothing = erase.is_empty()
-        && petitions_to_erase.is_empty()
-        && unused_annexes.is_empty()
-        && id_photos.is_empty();
-    Ok(!(withdraw.is_empty() && announce.is_empty() && erases_nothing && postpones_nothing))
+    Ok(plan_erasure(ctx, community)? != ErasurePlan::default())
 }
 
 /// Announces upcoming erasures in a community and carries out those that are due.
@@ -242,19 +214,12 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         erasure::add(ctx.conn, row)?;
     }
 
+    let postponed_until = add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1));
     for id in &plan.claims_to_postpone {
-        claims::postpone_erasure(
-            ctx,
-            id,
-            add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
-        )?;
+        claims::postpone_erasure(ctx, id, postponed_until)?;
     }
     for (id, _) in &plan.issues_to_postpone {
-        issue::postpone_erasure(
-            ctx.conn,
-            id,
-            add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
-        )?;
+        issue::postpone_erasure(ctx.conn, id, postponed_until)?;
     }
 
     for id in &plan.petitions_to_erase {
@@ -314,11 +279,11 @@ fn erase_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
 /// Deletes expired codes, known browsers, logged sign-ins and stored replies.
 pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
     codes::delete_expired(ctx)?;
-    codes::restart_future_periods(ctx)?;
-    codes::staff::delete_expired(ctx)?;
+    code::restart_future_periods(ctx.conn, ctx.now)?;
+    staff_code::delete_expired(ctx.conn, ctx.now)?;
     identity_checks::delete_expired(ctx)?;
     claims::discard_abandoned(ctx)?;
-    known_browsers::delete_expired(ctx)?;
+    known_browser::delete_expired(ctx.conn, ctx.now)?;
     sign_in_log::delete_expired(ctx)?;
     idempotency::delete_expired(ctx)
 }
@@ -333,6 +298,12 @@ pub struct ScheduledErasure {
     pub count: i64,
     /// The earliest erasure date in this group.
     pub due_at: Timestamp,
+}
+
+impl ScheduledErasure {
+    const fn new(kind: Kind, count: i64, due_at: Timestamp) -> Self {
+        Self { kind, poll: None, of_petitions: false, count, due_at }
+    }
 }
 
 /// The announced erasures of the caller's community, the earliest first.
@@ -369,40 +340,22 @@ pub fn list_upcoming_erasures(
         } else {
             let poll =
                 poll::by_id(ctx.conn, &PollId::new(row.subject))?.map(|poll| (poll.id, poll.title));
-            upcoming_erasures.push(ScheduledErasure {
-                kind,
-                poll,
-                of_petitions,
-                count: 1,
-                due_at: row.due_at,
-            });
+            let erasure = ScheduledErasure::new(kind, 1, row.due_at);
+            upcoming_erasures.push(ScheduledErasure { poll, of_petitions, ..erasure });
         }
     }
 
-    if let (count, Some(due_at)) = task::expiring_claim_backlog(
-        ctx.conn,
-        access.community(),
-        add_days(ctx.now, ERASURE_NOTICE_DAYS),
-    )? {
-        upcoming_erasures.push(ScheduledErasure {
-            kind: Kind::Claim,
-            poll: None,
-            of_petitions: false,
-            count,
-            due_at,
-        });
+    let horizon = add_days(ctx.now, ERASURE_NOTICE_DAYS);
+    if let (count, Some(due_at)) =
+        task::expiring_claim_backlog(ctx.conn, access.community(), horizon)?
+    {
+        upcoming_erasures.push(ScheduledErasure::new(Kind::Claim, count, due_at));
     }
 
-    let expiring_issues =
-        issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
+    let expiring_issues = issue::list_expiring(ctx.conn, access.community(), horizon)?;
     if let Some(&(_, due_at)) = expiring_issues.first() {
-        upcoming_erasures.push(ScheduledErasure {
-            kind: Kind::Issue,
-            poll: None,
-            of_petitions: false,
-            count: i64::try_from(expiring_issues.len())?,
-            due_at,
-        });
+        let count = i64::try_from(expiring_issues.len())?;
+        upcoming_erasures.push(ScheduledErasure::new(Kind::Issue, count, due_at));
     }
 
     upcoming_erasures.sort_by_key(|entry| entry.due_at);

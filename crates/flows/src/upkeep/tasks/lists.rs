@@ -37,8 +37,6 @@ const REMIND_OWNERS: Template = Template {
 
 const ENTER_LATE_RESPONSES: Template = Template {
     kind: TaskKind::Backlog(BacklogKind::ListsToClose),
-    area: Area::List,
-    roles: GROUP,
     stakes: Stakes::High,
     title: ["《{}》已经截止，还可以补录", "Paper responses can still be entered: {}"],
     hint: [
@@ -47,13 +45,11 @@ const ENTER_LATE_RESPONSES: Template = Template {
          closes automatically",
     ],
     button: ["去查看", "View"],
-    screen: Screen::Community("lists/ID"),
+    ..REMIND_OWNERS
 };
 
 const SEE_RESULT: Template = Template {
     kind: TaskKind::Todo(Todo::ListEnded),
-    area: Area::List,
-    roles: GROUP,
     stakes: Stakes::Nothing,
     title: ["《{}》已经结束", "Closed: {}"],
     hint: [
@@ -61,18 +57,13 @@ const SEE_RESULT: Template = Template {
         "The result is on the notice board, ready to print and post",
     ],
     button: ["看结果", "See the result"],
-    screen: Screen::Community("lists/ID"),
+    ..REMIND_OWNERS
 };
 
 pub(super) fn find_reminder(list: &RunningList, today: Date) -> Option<Task> {
     let last_day = list.last_day.filter(|day| count_days(today, *day) < REMINDER_DAYS)?;
-    Some(
-        REMIND_OWNERS
-            .build()
-            .with_due(Some(last_day))
-            .with_name(&list.title)
-            .with_subject(&list.id),
-    )
+    let task = REMIND_OWNERS.build().with_due(Some(last_day));
+    Some(task.with_name(&list.title).with_subject(&list.id))
 }
 
 pub(super) fn list_tasks_after_deadline(
@@ -80,12 +71,8 @@ pub(super) fn list_tasks_after_deadline(
     community: &Community,
 ) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
-    for row in rows::list_consultations_past_deadline(
-        ctx.conn,
-        &community.id,
-        ctx.now,
-        ctx.now - RESULT_TASK_TTL,
-    )? {
+    let since = ctx.now - RESULT_TASK_TTL;
+    for row in rows::list_consultations_past_deadline(ctx.conn, &community.id, ctx.now, since)? {
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
         let task = if row.ended_at.is_some() {
             SEE_RESULT.build()
