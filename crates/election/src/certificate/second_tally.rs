@@ -11,8 +11,8 @@ use super::items::{CountedItem, Kind};
 use crate::outcome::{
     Choice, ChoiceReading, CommitteeReading, CommitteeVotes, Language, Matter, MatterReading,
     MatterVotes, OutcomeFault, candidate_sentence, choice_sentences, committee_sentence,
-    followed_choice, followed_committee, followed_matter, matter_sentence, participation_sentence,
-    reading_label, struck_sentence,
+    followed_choice, followed_committee, followed_matter, matter_sentence, nobody_sentence,
+    participation_sentence, reading_label, struck_sentence,
 };
 use crate::package::Agenda;
 use crate::rules::{BlankBallots, RuleSet};
@@ -138,6 +138,9 @@ fn describe(
             lines.extend(candidates.map(|(at, (option, favour))| {
                 match struck.iter().find(|strike| strike.candidate == at) {
                     Some(strike) => struck_sentence(language, *favour, reading, strike),
+                    None if reading.took_part == Weight::ZERO => {
+                        nobody_sentence(language, &option.name)
+                    }
                     None => candidate_sentence(language, &option.name, *favour, reading, at),
                 }
             }));

@@ -548,3 +548,33 @@ fn accepts_first_release_wording_when_nobody_voted() {
     // With non-zero turnout, the old and new wording are identical.
     assert_eq!(first_words::with_legacy_wording(&certificate()), None);
 }
+
+#[test]
+fn second_tally_gives_no_figures_for_candidates_when_nobody_took_part() {
+    // Everybody casts a blank ballot, which these rules do not count as taking part.
+    let blank = BlankBallots::DoesNotParticipate;
+    let mut item = committee(false);
+    let Kind::Committee { committee, .. } = &mut item.kind else { panic!("{item:?}") };
+    committee.blank = blank;
+
+    let mut poll = poll();
+    poll.items = vec![item];
+    poll.questions.truncate(1);
+    poll.participation = Participation {
+        entitled: w(10),
+        took_part: w(10),
+        electronic: w(10),
+        paper: w(0),
+        assisted: w(0),
+    };
+    poll.result = vec![vec![10, 0, 0, 0]];
+    poll.paper.questions = vec![counted([0, 0, 0], 0, 0, 0)];
+
+    let results = poll.expected().unwrap().items;
+    let second = follow_majorities(&poll.items, &results, &[], w(0), blank).unwrap();
+    assert_eq!(
+        second[0].sentences[2].zh,
+        "另计（按议事规则，已送达而未表决的计入多数）：\
+         甲：无人参加表决，未形成有效决定（民法典第二百七十八条）。"
+    );
+}
