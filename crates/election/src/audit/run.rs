@@ -93,8 +93,8 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
         let check_ballots = || {
             let first = people.check_ballots(chunks.0, &HashMap::new());
             // The result of a ballot's check can be reused only for the same election.
-            let same = people.election().map(Election::fingerprint)
-                == area.election().map(Election::fingerprint);
+            let same = people.facts.election.as_ref().map(Election::fingerprint)
+                == area.facts.election.as_ref().map(Election::fingerprint);
             let known = if same { known(&first) } else { HashMap::new() };
             let second = area.check_ballots(chunks.1, &known);
             (first, second)
@@ -208,7 +208,9 @@ struct Audit {
     /// Returned to the caller along with the report.
     facts: Facts,
     findings: BTreeMap<Check, CheckFindings<Finding>>,
-    setup: Option<Setup>,
+    has_setup: bool,
+    /// `None` unless the setup has a valid election.
+    ballot_box: Option<BallotBox>,
     last: Option<EventKind>,
     ballots: u64,
     /// Maps each ballot's digest to the height of its event.
@@ -225,28 +227,16 @@ struct Audit {
     location: (u64, Option<u64>),
 }
 
-/// The contents of the Setup event; `None` where a part could not be read.
-struct Setup {
-    election: Option<Election>,
-    trustees: Trustees,
-    credentials: CredentialList,
-    ballots: Option<BallotBox>,
-}
-
 impl Audit {
     fn findings_of(&mut self, check: Check) -> &mut CheckFindings<Finding> {
         self.findings.entry(check).or_default()
-    }
-
-    fn election(&self) -> Option<&Election> {
-        self.setup.as_ref()?.election.as_ref()
     }
 
     /// Checks the ballots of a chunk, in parallel, except those already known.
     fn check_ballots(&self, chunk: Vec<Entry>, known: &KnownVerdicts<'_>) -> Vec<ExaminedEntry> {
         let mut examined: Vec<_> =
             chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
-        let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else {
+        let Facts { election: Some(election), credentials, .. } = &self.facts else {
             return examined;
         };
 
@@ -282,9 +272,7 @@ impl Audit {
 
     fn process_entries(&mut self, examined: Vec<ExaminedEntry>) {
         examined.into_iter().for_each(|examined| self.process_entry(examined));
-        if let Some(setup) = &mut self.setup {
-            setup.ballots.iter_mut().for_each(BallotBox::settle);
-        }
+        self.ballot_box.iter_mut().for_each(BallotBox::settle);
     }
 
     fn process_entry(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
@@ -308,7 +296,7 @@ impl Audit {
         // order are counted.
         let in_order = self.last <= Some(event.kind);
         match payload {
-            Payload::Setup { election, trustees, credentials } if self.setup.is_none() => {
+            Payload::Setup { election, trustees, credentials } if !self.has_setup => {
                 self.process_setup(
                     election.as_deref(),
                     trustees.as_deref(),
@@ -390,7 +378,11 @@ impl Audit {
                 .for_each(|check| self.findings_of(check).examine(0));
         }
 
-        self.setup = Some(Setup { election, trustees, credentials, ballots });
+        self.has_setup = true;
+        self.ballot_box = ballots;
+        self.facts.election = election;
+        self.facts.trustees = trustees;
+        self.facts.credentials = credentials;
     }
 
     fn process_ballot(
@@ -403,9 +395,7 @@ impl Audit {
         for check in [Check::Ballots, Check::BallotCopies] {
             self.findings_of(check).examine(1);
         }
-        let Some(Setup { credentials, ballots: Some(ballots), .. }) = &mut self.setup else {
-            return;
-        };
+        let Some(ballots) = &mut self.ballot_box else { return };
 
         let first = digest.and_then(|digest| match self.seen.entry(digest) {
             Slot::Occupied(first) => Some(*first.get()),
@@ -424,7 +414,7 @@ impl Audit {
             Err(fault) => faults.push((Check::Ballots, fault.into())),
             Ok(ballot) => {
                 listed = 1;
-                match credentials.find(&ballot.credential) {
+                match self.facts.credentials.find(&ballot.credential) {
                     None => {
                         faults
                             .push((Check::BallotCredentials, Fault::NotListed(ballot.credential)));
@@ -447,8 +437,7 @@ impl Audit {
         if std::mem::replace(&mut self.tallied, true) {
             return;
         }
-        let Some(Setup { election: Some(election), ballots: Some(ballots), .. }) = &mut self.setup
-        else {
+        let (Some(election), Some(ballots)) = (&self.facts.election, &mut self.ballot_box) else {
             return;
         };
 
@@ -510,14 +499,14 @@ impl Audit {
         else {
             return;
         };
-        let (Some(setup), Some(tally)) = (&self.setup, &self.published) else { return };
-        let Some(election) = &setup.election else { return };
+        let Some(tally) = &self.published else { return };
+        let Some(election) = &self.facts.election else { return };
 
         let share = match json::from_canonical::<PartialDecryption>(bytes) {
             Ok(share) => share,
             Err(fault) => return self.fail(Check::Shares, Fault::ShareJson(fault)),
         };
-        let Some(trustee) = setup.trustees.owner(owner) else {
+        let Some(trustee) = self.facts.trustees.owner(owner) else {
             return self.fail(Check::Shares, Fault::ShareOwner { owner });
         };
         // Reject a duplicate share before spending time on its proofs.
@@ -554,15 +543,15 @@ impl Audit {
             result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
         };
         // An invalid trustee list has already been reported and cannot be used to decrypt.
-        let setup = self.setup.as_ref().filter(|setup| setup.trustees.joint_key().is_some());
-        let (Some(setup), Some(tally)) = (setup, &self.published) else {
+        let trustees = &self.facts.trustees;
+        let (Some(_), Some(tally)) = (trustees.joint_key(), &self.published) else {
             return published.as_ref().map(|result| Totals::Published(numbers(result)));
         };
 
-        let groups = length(setup.trustees.groups());
-        let surplus = check_surplus(&setup.trustees, &self.shares);
-        let decrypted = combine(&setup.trustees, tally, &self.shares);
-        let bound = setup.ballots.as_ref().map_or(0, |ballots| ballots.counted().1);
+        let groups = length(trustees.groups());
+        let surplus = check_surplus(trustees, &self.shares);
+        let decrypted = combine(trustees, tally, &self.shares);
+        let bound = self.ballot_box.as_ref().map_or(0, |ballots| ballots.counted().1);
 
         for (owner, fault) in surplus {
             self.fail(Check::Shares, Fault::Share { owner, fault });
@@ -617,32 +606,22 @@ impl Audit {
         order.sort_unstable();
         self.facts.ballots = order.into_iter().map(|(_, digest)| digest).collect();
 
-        let setup = self.setup.as_ref();
-        let entitled = setup
-            .map_or((0, 0), |s| (length(s.credentials.entries()), s.credentials.total_weight()));
+        let Facts { election, trustees, credentials, .. } = &self.facts;
         let report = Report {
             checks,
             stage,
             timestamp: reader.timestamp(),
-            election: self
-                .election()
+            election: election
+                .as_ref()
                 .map(|election| (election.parameters().clone(), election.phi().to_owned())),
-            trustees: setup.map_or_else(Vec::new, |s| {
-                s.trustees.owners().iter().map(|o| o.name.clone()).collect()
-            }),
-            entitled,
+            trustees: trustees.owners().iter().map(|owner| owner.name.clone()).collect(),
+            entitled: (length(credentials.entries()), credentials.total_weight()),
             ballots: self.ballots,
-            counted: setup.and_then(|s| s.ballots.as_ref()).map_or((0, 0), BallotBox::counted),
+            counted: self.ballot_box.as_ref().map_or((0, 0), BallotBox::counted),
             totals,
         };
 
-        let mut facts = self.facts;
-        if let Some(setup) = self.setup {
-            facts.election = setup.election;
-            facts.trustees = setup.trustees;
-            facts.credentials = setup.credentials;
-        }
-        AuditedArchive { report, facts }
+        AuditedArchive { report, facts: self.facts }
     }
 }
 
