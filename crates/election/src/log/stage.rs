@@ -103,7 +103,7 @@ impl Stage {
     }
 
     /// The conditions that do not depend on a single voter or ballot.
-    fn check_order(&self, leaf: &Leaf) -> Result<(), LogProblem> {
+    pub(crate) fn check_order(&self, leaf: &Leaf) -> Result<(), LogProblem> {
         if leaf.index != self.size {
             return Err(LogProblem::Index(leaf.index));
         }

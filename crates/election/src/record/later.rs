@@ -8,7 +8,6 @@
 //! To check a later checkpoint, a verifier appends the entries that the service has published
 //! since. Unlike a consistency proof, the entries show what happened, such as a later cancellation.
 
-use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::audit::AuditedRecord;
@@ -16,8 +15,7 @@ use super::{RecordFault, RecordFormat};
 use crate::disclosure::Facts;
 use crate::json::JsonFault;
 use crate::log::leaf::{Entry, Leaf, State};
-use crate::log::replay::{LogFault, LogProblem};
-use crate::log::stage::{Lookup, Standing};
+use crate::log::replay::LogFault;
 use crate::log::tree::leaf_hash;
 
 /// A record's log, extended with later entries.
@@ -75,8 +73,8 @@ impl AuditedRecord {
                 continue;
             }
 
-            let Ok(checked) = stage.check(&leaf, &mut EmptyLookup);
-            checked.map_err(|problem: LogProblem| LogFault { index: stage.size, problem })?;
+            // Only ballots and voids have further rules, and they are out of order after voting.
+            stage.check_order(&leaf).map_err(|problem| LogFault { index: stage.size, problem })?;
             let is_other_format = match self.report.format {
                 RecordFormat::Single => matches!(leaf.entry, Entry::Facts { .. }),
                 RecordFormat::TwoEditions => Facts::are_in_reason(&leaf.entry),
@@ -96,25 +94,5 @@ impl AuditedRecord {
             later: u64::try_from(later).unwrap_or(u64::MAX),
             state: stage.state,
         })
-    }
-}
-
-/// A lookup that finds nothing. Once voting has ended, entries that need a lookup are rejected
-/// before it happens.
-struct EmptyLookup;
-
-impl Lookup for EmptyLookup {
-    type Fault = std::convert::Infallible;
-
-    fn standing(&mut self, _: &Encoding) -> Result<Standing, Self::Fault> {
-        Ok(Standing::default())
-    }
-
-    fn same(&mut self, _: &Digest) -> Result<Option<u64>, Self::Fault> {
-        Ok(None)
-    }
-
-    fn void(&mut self, _: u64) -> Result<Option<Option<u64>>, Self::Fault> {
-        Ok(None)
     }
 }
