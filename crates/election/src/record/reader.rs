@@ -65,7 +65,7 @@ impl<R: Read + Seek> Record<R> {
 
     /// Opens a file for streaming.
     pub fn stream(&self, name: &str) -> Option<Stream<'_, R>> {
-        Some(Stream { entry: self.container.read(name)?, hasher: Hasher::default() })
+        self.container.read(name).map(Stream::new)
     }
 }
 
@@ -85,7 +85,11 @@ pub struct Stream<'r, R> {
     hasher: Hasher,
 }
 
-impl<R: Read + Seek> Stream<'_, R> {
+impl<'r, R: Read + Seek> Stream<'r, R> {
+    pub(crate) fn new(entry: EntryReader<'r, R>) -> Self {
+        Self { entry, hasher: Hasher::default() }
+    }
+
     /// Reads the rest of the file, and returns its digest and any fault in its zip entry.
     pub fn finish(mut self) -> io::Result<(Digest, Option<EntryFault>)> {
         io::copy(&mut self, &mut io::sink())?;

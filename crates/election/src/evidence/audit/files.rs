@@ -1,16 +1,17 @@
 //! Checks that the right files are present, and reads them.
 
 use std::collections::BTreeMap;
-use std::io::{self, Read, Seek, Write};
+use std::io::{Read, Seek};
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_crypto::hash::Digest;
 
 use super::{Check, EvidenceError};
 use crate::evidence::file::{self, Form, Manifest};
 use crate::evidence::{parse_json, split_lines};
 use crate::log::note::{KeyKind, Note, NoteKey};
+use crate::record::Stream;
 use crate::record::container::{Container, ContainerFault, EntryFault};
 
 /// A valid container with all the files that its manifest requires. Files are unpacked on demand,
@@ -28,13 +29,14 @@ impl<'c, R: Read + Seek> Files<'c, R> {
 
         let mut digests = BTreeMap::new();
         for name in container.names() {
-            let mut hashing = Hashing(Hasher::default());
-            unpack(container, name, &mut hashing)?;
-            digests.insert(name.to_owned(), hashing.0.finish());
+            let stream = container.read(name).map(Stream::new);
+            let Some(Ok((digest, None))) = stream.map(Stream::finish) else {
+                return Err(Check::Container.in_file(name));
+            };
+            digests.insert(name.to_owned(), digest);
         }
 
-        let mut bytes = Vec::new();
-        unpack(container, file::MANIFEST, &mut bytes)?;
+        let bytes = unpack(container, file::MANIFEST)?;
         let manifest =
             parse_json::<Manifest>(&bytes).filter(|manifest| manifest.format == file::FORMAT);
         let key = manifest.as_ref().and_then(|manifest| manifest.key.parse::<NoteKey>().ok());
@@ -111,9 +113,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     }
 
     pub(super) fn read(&self, name: &str) -> Result<Vec<u8>, EvidenceError> {
-        let mut bytes = Vec::new();
-        unpack(self.container, name, &mut bytes)?;
-        Ok(bytes)
+        unpack(self.container, name)
     }
 
     pub(super) fn read_json<T: Serialize + DeserializeOwned>(
@@ -169,25 +169,10 @@ fn check_structure(faults: &[ContainerFault]) -> Result<(), EvidenceError> {
     }
 }
 
-fn unpack<R: Read + Seek>(
-    container: &Container<R>,
-    name: &str,
-    out: &mut impl Write,
-) -> Result<(), EvidenceError> {
+fn unpack<R: Read + Seek>(container: &Container<R>, name: &str) -> Result<Vec<u8>, EvidenceError> {
     let mut reader = container.read(name).ok_or_else(|| Check::FileMissing.in_file(name))?;
-    let is_read = io::copy(&mut reader, out).is_ok();
-    Check::Container.require(is_read && reader.fault().is_none(), name)
-}
-
-struct Hashing(Hasher);
-
-impl Write for Hashing {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.update(bytes);
-        Ok(bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
+    let mut bytes = Vec::new();
+    let is_read = reader.read_to_end(&mut bytes).is_ok();
+    Check::Container.require(is_read && reader.fault().is_none(), name)?;
+    Ok(bytes)
 }

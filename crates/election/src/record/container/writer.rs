@@ -117,39 +117,22 @@ fn pack<W: Write, T, E: From<PackError>>(
     write: impl FnOnce(&mut dyn Write) -> Result<T, E>,
 ) -> Result<(PackedFile, T), E> {
     // The data is mostly random digits, so higher compression levels gain almost nothing.
-    let encoder = DeflateEncoder::new(CountingWriter { out, count: 0 }, Compression::fast());
-    let mut writer = EntryWriter { encoder, crc: Crc::new(), hasher: Hasher::default(), size: 0 };
+    let encoder = DeflateEncoder::new(out, Compression::fast());
+    let mut writer = EntryWriter { encoder, crc: Crc::new(), hasher: Hasher::default() };
     let outcome = write(&mut writer)?;
 
-    let EntryWriter { encoder, crc, hasher, size } = writer;
-    let CountingWriter { count, .. } = encoder.finish().map_err(PackError::from)?;
+    let EntryWriter { mut encoder, crc, hasher } = writer;
+    encoder.try_finish().map_err(PackError::from)?;
+    let count = encoder.total_out();
+    let size = encoder.total_in();
     Ok((PackedFile { digest: hasher.finish(), crc: crc.sum(), count, size }, outcome))
-}
-
-/// Counts the bytes written.
-struct CountingWriter<W> {
-    out: W,
-    count: u64,
-}
-
-impl<W: Write> Write for CountingWriter<W> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let count = self.out.write(bytes)?;
-        self.count = self.count.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
-        Ok(count)
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        self.out.flush()
-    }
 }
 
 /// Compresses and hashes a file as it is written.
 struct EntryWriter<W: Write> {
-    encoder: DeflateEncoder<CountingWriter<W>>,
+    encoder: DeflateEncoder<W>,
     crc: Crc,
     hasher: Hasher,
-    size: u64,
 }
 
 impl<W: Write> Write for EntryWriter<W> {
@@ -157,7 +140,6 @@ impl<W: Write> Write for EntryWriter<W> {
         self.encoder.write_all(bytes)?;
         self.crc.update(bytes);
         self.hasher.update(bytes);
-        self.size = self.size.saturating_add(u64::try_from(bytes.len()).unwrap_or(u64::MAX));
         Ok(bytes.len())
     }
 
