@@ -21,11 +21,11 @@ pub struct Difference {
 /// `expected`.
 pub(super) fn differences_by_field(expected: &Value, found: &Value) -> Vec<Difference> {
     let (Value::Object(left), Value::Object(right)) = (expected, found) else {
-        return first_difference("", expected, found).into_iter().collect();
+        return first_difference("", Some(expected), Some(found)).into_iter().collect();
     };
     names(left, right)
         .into_iter()
-        .filter_map(|name| compare_optional(&shown(name), left.get(name), right.get(name)))
+        .filter_map(|name| first_difference(&shown(name), left.get(name), right.get(name)))
         .collect()
 }
 
@@ -37,37 +37,26 @@ fn names<'v>(left: &'v Map<String, Value>, right: &'v Map<String, Value>) -> Vec
     names
 }
 
-fn first_difference(path: &str, expected: &Value, found: &Value) -> Option<Difference> {
-    match (expected, found) {
-        (Value::Object(left), Value::Object(right)) => {
-            names(left, right).into_iter().find_map(|name| {
-                let path =
-                    if path.is_empty() { shown(name) } else { format!("{path}.{}", shown(name)) };
-                compare_optional(&path, left.get(name), right.get(name))
-            })
-        }
-        (Value::Array(left), Value::Array(right)) => {
-            let longest = left.len().max(right.len());
-            (0..longest).find_map(|index| {
-                compare_optional(&format!("{path}[{index}]"), left.get(index), right.get(index))
-            })
-        }
-        _ => compare_optional(path, Some(expected), Some(found)),
-    }
-}
-
 /// Compares two values, either of which may be missing.
-fn compare_optional(
+fn first_difference(
     path: &str,
     expected: Option<&Value>,
     found: Option<&Value>,
 ) -> Option<Difference> {
     match (expected, found) {
         (Some(expected), Some(found)) if expected == found => None,
-        (Some(expected @ (Value::Object(_) | Value::Array(_))), Some(found))
-            if same_kind(expected, found) =>
-        {
-            first_difference(path, expected, found)
+        (Some(Value::Object(left)), Some(Value::Object(right))) => {
+            names(left, right).into_iter().find_map(|name| {
+                let path =
+                    if path.is_empty() { shown(name) } else { format!("{path}.{}", shown(name)) };
+                first_difference(&path, left.get(name), right.get(name))
+            })
+        }
+        (Some(Value::Array(left)), Some(Value::Array(right))) => {
+            let longest = left.len().max(right.len());
+            (0..longest).find_map(|index| {
+                first_difference(&format!("{path}[{index}]"), left.get(index), right.get(index))
+            })
         }
         _ => {
             let text = |value: Option<&Value>| {
@@ -77,8 +66,4 @@ fn compare_optional(
             Some(Difference { path: path.to_owned(), expected: text(expected), found: text(found) })
         }
     }
-}
-
-fn same_kind(a: &Value, b: &Value) -> bool {
-    matches!((a, b), (Value::Object(_), Value::Object(_)) | (Value::Array(_), Value::Array(_)))
 }
