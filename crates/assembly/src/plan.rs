@@ -44,7 +44,7 @@ struct Pace {
 }
 
 /// What has happened in a poll. All days are local.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct History {
     pub today: Date,
     /// When the preparatory group was formed.
@@ -69,19 +69,8 @@ pub struct History {
 
 impl History {
     /// The history of a poll that is still a draft.
-    pub const fn new(today: Date, formed: Option<Date>, elects: bool) -> Self {
-        Self {
-            today,
-            formed,
-            has_roll: false,
-            petition_limit: None,
-            elects,
-            voters: None,
-            reached: BTreeMap::new(),
-            posted: None,
-            nomination_until: None,
-            voting: None,
-        }
+    pub fn new(today: Date, formed: Option<Date>, elects: bool) -> Self {
+        Self { today, formed, elects, ..Self::default() }
     }
 
     fn is_small_election(&self) -> bool {

@@ -138,7 +138,7 @@ pub enum Status {
 }
 
 /// The totals of a list. They are part of its signed tally, so their JSON must not change.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Totals {
     pub entitled: Weight,
     pub answered: Weight,
@@ -243,14 +243,8 @@ pub fn add_up(
         options: vec![Weight::ZERO; option_count],
         skipped: Weight::ZERO,
     };
-    let mut totals = Totals {
-        entitled: Weight::ZERO,
-        answered: Weight::ZERO,
-        silent: Weight::ZERO,
-        lapsed: 0,
-        questions: option_counts.map(empty).collect(),
-        verdict: None,
-    };
+    let questions = option_counts.map(empty).collect();
+    let mut totals = Totals { questions, ..Totals::default() };
 
     let mut answers_by_voter = BTreeMap::new();
     for (line, status) in lines.iter().zip(rank(lines)) {

@@ -13,7 +13,7 @@ const MIN_SCAN_WIDTH: u32 = 2_880_000;
 /// The parts of a Word document that appear around its text.
 const MARGIN_PARTS: [&str; 4] = ["word/header", "word/footer", "word/footnotes", "word/endnotes"];
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum PartKind {
     /// A worksheet or the shared strings.
     Cells,
@@ -21,9 +21,11 @@ enum PartKind {
     Drawing,
     Body,
     Margin,
+    #[default]
     Other,
 }
 
+#[derive(Default)]
 pub(super) struct Survey {
     kind: PartKind,
     /// Whether a workbook's cell changes its format midway.
@@ -49,17 +51,7 @@ impl Survey {
             _ => PartKind::Other,
         };
 
-        Self {
-            kind,
-            has_runs: false,
-            unread: Unread::default(),
-            is_in_hidden_row: false,
-            is_in_picture: false,
-            is_in_text: false,
-            text: String::new(),
-            rows: 0,
-            paragraphs: 0,
-        }
+        Self { kind, ..Self::default() }
     }
 
     /// Refuses a Word document as soon as it exceeds a limit, since reading it all takes long.
