@@ -17,30 +17,34 @@ use crate::role::Role;
 /// The maximum length of a reason, in characters.
 const MAX_REASON_CHARS: usize = 1_000;
 
-pub(super) fn step(
-    course: &Course,
-    act: &Act,
-    evidence: &PeriodEvidence,
-    rules: &RuleSet,
-) -> Result<Course, CourseRefusal> {
-    check_permission(act, evidence)?;
-    if act.at < course.last {
-        return Err(CourseRefusal::ClockWentBack);
-    }
-    if course.rules.is_some_and(|fixed| fixed != rules.digest()) {
-        return Err(CourseRefusal::OtherRules);
-    }
+impl Course {
+    /// Performs `act` and returns the next state. `evidence` has the posting records and a reason
+    /// for each waived period. The act's own reason can waive at most one.
+    pub fn apply(
+        &self,
+        act: &Act,
+        evidence: &PeriodEvidence,
+        rules: &RuleSet,
+    ) -> Result<Self, CourseRefusal> {
+        check_permission(act, evidence)?;
+        if act.at < self.last {
+            return Err(CourseRefusal::ClockWentBack);
+        }
+        if self.rules.is_some_and(|fixed| fixed != rules.digest()) {
+            return Err(CourseRefusal::OtherRules);
+        }
 
-    let mut step = Step {
-        next: Course { last: act.at, ..course.clone() },
-        act,
-        evidence,
-        reason_used: false,
-        rules: rules.rules(),
-        digest: rules.digest(),
-    };
-    step.apply()?;
-    Ok(step.next)
+        let mut step = Step {
+            next: Self { last: act.at, ..self.clone() },
+            act,
+            evidence,
+            reason_used: false,
+            rules: rules.rules(),
+            digest: rules.digest(),
+        };
+        step.apply()?;
+        Ok(step.next)
+    }
 }
 
 /// Checks who may do what. Only the schedule and the chair change the state of a poll; tellers may

@@ -33,7 +33,6 @@ pub use refusal::CourseRefusal;
 use serde::{Deserialize, Serialize};
 pub use timetable::PeriodDates;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::rules::RuleSet;
 
 /// A published document and the time of its publication, UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -175,17 +174,6 @@ impl Course {
             cancelled: None,
             began: BTreeMap::new(),
         }
-    }
-
-    /// Performs `act` and returns the next state. `evidence` has the posting records and a reason
-    /// for each waived period. The act's own reason can waive at most one.
-    pub fn apply(
-        &self,
-        act: &Act,
-        evidence: &PeriodEvidence,
-        rules: &RuleSet,
-    ) -> Result<Self, CourseRefusal> {
-        guard::step(self, act, evidence, rules)
     }
 
     /// The state.

@@ -9,7 +9,7 @@ mod plan;
 use jiff::civil::Date;
 use yepiao_election::log::leaf::State;
 use yepiao_election::outcome::Language;
-use yepiao_election::rules::BuiltIn;
+use yepiao_election::rules::{BuiltIn, RuleSet};
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::*;

@@ -62,7 +62,8 @@ impl<T> Advice<T> {
 
     pub(super) fn cite(&self, texts: &BTreeMap<String, LawText>) -> Text<String> {
         let cite = |article: &Article| Some(texts.get(&article.text)?.cite(&article.numbers));
-        let (zh, en): (Vec<_>, Vec<_>) = self.articles.iter().filter_map(cite).map(split).unzip();
+        let (zh, en): (Vec<String>, Vec<String>) =
+            self.articles.iter().filter_map(cite).map(Into::into).unzip();
         [zh.join("，"), en.join("; ")]
     }
 }
@@ -128,8 +129,4 @@ pub(super) fn describe_texts(texts: &BTreeMap<String, LawText>, is_applied: bool
             en.join("; ")
         ),
     ]
-}
-
-fn split([chinese, english]: Text<String>) -> (String, String) {
-    (chinese, english)
 }

@@ -4,14 +4,15 @@
 use yepiao_election::roll::Identity;
 
 use super::value::identity::{self, Number};
-use super::value::owner::{self, Owners, owners};
+pub use super::value::owner::is_organisation;
+use super::value::owner::{Owners, owners};
 use super::value::width;
 pub use crate::spelling::address::{
     address, building, building_on_roll, exact_addresses, full_address, full_building,
     may_mean_building, part_of, partial_addresses,
 };
-pub use crate::spelling::phone::callable;
-pub use crate::spelling::phone::mobile;
+pub use crate::spelling::phone::{callable, mobile, phones};
+pub use crate::spelling::width::plain as half_width;
 
 /// Normalises the spacing and punctuation of a name to match the roll.
 pub fn name(typed: &str) -> String {
@@ -20,11 +21,6 @@ pub fn name(typed: &str) -> String {
         Owners::Unclear { one, .. } => one,
         Owners::Missing | Owners::Placeholder { .. } => width::plain(typed),
     }
-}
-
-/// Whether a name is an organisation's, regardless of its ID number.
-pub fn is_organisation(name: &str) -> bool {
-    owner::is_organisation(name)
 }
 
 /// The document type to assume for a number from a form, which does not ask for one. Eight digits
@@ -46,17 +42,6 @@ pub fn number(typed: &str) -> Option<Identity> {
 /// Whether a number is an ID card's. One with a typo still gives away a birthday and birthplace.
 pub fn is_id_card(typed: &str) -> bool {
     identity::resembles_card(&identity::written(typed))
-}
-
-/// Finds the phone numbers in a text as an import does, which leaves out what it cannot read. Also
-/// returns whether the whole text was understood.
-pub fn phones(typed: &str) -> (Vec<String>, bool) {
-    crate::spelling::phone::phones(typed)
-}
-
-/// Converts digits and punctuation to half-width.
-pub fn half_width(typed: &str) -> String {
-    width::plain(typed)
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use super::width::plain;
 
 /// The numbers in a cell, digits only, and whether everything in it was understood.
-pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
+pub fn phones(text: &str) -> (Vec<String>, bool) {
     if is_phone(text) {
         return (vec![text.to_owned()], true);
     }

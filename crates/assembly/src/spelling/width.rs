@@ -6,7 +6,7 @@ use crate::pasted::standard_character;
 
 /// Converts full-width ASCII to half-width, removes invisible characters, and collapses and trims
 /// whitespace.
-pub(crate) fn plain(text: &str) -> String {
+pub fn plain(text: &str) -> String {
     normalise(text, narrow)
 }
 

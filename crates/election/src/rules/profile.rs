@@ -85,12 +85,6 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// The keys of the rules that are assumptions. These must never be presented as law.
-    pub fn assumed(&self) -> Vec<&'static str> {
-        let grounds = check::grounds(self).into_iter();
-        grounds.filter(|(_, basis, _)| *basis == Basis::A).map(|(key, ..)| key).collect()
-    }
-
     /// Whether votes may be cast electronically here, and not only on the government's platform.
     pub const fn takes_electronic_votes(&self) -> bool {
         matches!(self.channel.value, Channel::ElectronicAndPaper)
@@ -164,9 +158,11 @@ impl RuleSet {
         }
     }
 
-    /// Like [`Rules::assumed`], but includes the rule that schema 2 added.
+    /// The keys of the rules that are assumptions. These must never be presented as law.
     pub(crate) fn list_assumed(&self) -> Vec<&'static str> {
-        let mut keys = self.rules.assumed();
+        let grounds = check::grounds(&self.rules).into_iter();
+        let assumed = grounds.filter(|(_, basis, _)| *basis == Basis::A);
+        let mut keys: Vec<&str> = assumed.map(|(key, ..)| key).collect();
         if self.formation.as_ref().is_some_and(|rule| rule.basis == Basis::A) {
             keys.push("formation");
         }

@@ -271,7 +271,7 @@ fn has_word(text: &str, words: &[&str]) -> bool {
 }
 
 /// Whether a name is an organisation's.
-pub(in crate::roll_import) fn is_organisation(name: &str) -> bool {
+pub fn is_organisation(name: &str) -> bool {
     name.chars().count() >= 4 && has_word(name, &ORGANISATION)
 }
 
