@@ -125,7 +125,7 @@ impl Step<'_> {
         if since > announced.at {
             self.next.began.insert(LegalPeriod::Notice, since);
         }
-        self.check_period_from(LegalPeriod::Notice, since, by, self.rules.notice_days.value)
+        self.check_period_from(LegalPeriod::Notice, since, by)
     }
 
     /// Checks that a late start leaves the minimum voting period. Otherwise the chair must give a

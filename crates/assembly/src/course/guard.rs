@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::rules::{Period, RuleSet, Rules};
+use yepiao_election::rules::{RuleSet, Rules};
 use yepiao_election::text::check_text;
 use yepiao_election::time::DAY_MS;
 
@@ -74,6 +74,10 @@ fn check_permission(act: &Act, evidence: &PeriodEvidence) -> Result<(), CourseRe
     }
 }
 
+fn check_answered(Objections { unanswered }: Objections) -> Result<(), CourseRefusal> {
+    ensure(unanswered == 0, CourseRefusal::ObjectionsUnanswered(unanswered))
+}
+
 pub(super) struct Step<'a> {
     pub(super) next: Course,
     pub(super) act: &'a Act,
@@ -132,34 +136,22 @@ impl Step<'_> {
             (Action::PublishResult { certificate }, Phase::Counted) => {
                 let counted = self.next.counted.ok_or(CourseRefusal::WrongPhase(from))?;
                 ensure(counted.digest == *certificate, CourseRefusal::CertificateDiffers)?;
-                self.record_if_late(
-                    LegalPeriod::ResultPublish,
-                    counted.at,
-                    self.rules.result_publish_days.value,
-                );
+                self.record_if_late(LegalPeriod::ResultPublish, counted.at);
                 self.next.result = Some(Publication { digest: *certificate, at: self.act.at });
                 self.next.phase = Phase::Published;
                 Ok(())
             }
             (Action::MakeFinal { objections }, Phase::Published) => {
                 let result = self.next.result.ok_or(CourseRefusal::WrongPhase(from))?;
-                ensure(
-                    objections.unanswered == 0,
-                    CourseRefusal::ObjectionsUnanswered(objections.unanswered),
-                )?;
-                self.check_period(
-                    LegalPeriod::ResultComment,
-                    result.at,
-                    self.act.at,
-                    self.rules.result_comment_days.value,
-                )?;
+                check_answered(*objections)?;
+                self.check_period(LegalPeriod::ResultComment, result.at, self.act.at)?;
                 self.next.phase = Phase::Final;
                 Ok(())
             }
             (Action::File, Phase::Final) => {
                 // 物业管理条例 16 counts from the day of the election: the day it was decided.
                 let counted = self.next.counted.ok_or(CourseRefusal::WrongPhase(from))?;
-                self.record_if_late(LegalPeriod::Filing, counted.at, self.rules.filing_days.value);
+                self.record_if_late(LegalPeriod::Filing, counted.at);
                 self.next.phase = Phase::Filed;
                 Ok(())
             }
@@ -201,18 +193,10 @@ impl Step<'_> {
 
     /// Checks that the roll's publication period is over and that no objection is open.
     fn check_roll_period(&mut self, objections: Objections) -> Result<(), CourseRefusal> {
-        ensure(
-            objections.unanswered == 0,
-            CourseRefusal::ObjectionsUnanswered(objections.unanswered),
-        )?;
+        check_answered(objections)?;
         if self.next.phase == Phase::RollPublished {
             let roll = self.next.roll.ok_or(CourseRefusal::RollNotFrozen)?;
-            self.check_period(
-                LegalPeriod::Roll,
-                roll.at,
-                self.act.at,
-                self.rules.roll_publish_days.value,
-            )?;
+            self.check_period(LegalPeriod::Roll, roll.at, self.act.at)?;
         }
         Ok(())
     }
@@ -268,12 +252,7 @@ impl Step<'_> {
             (Some(_), None) => Err(CourseRefusal::NoElection),
             (Some(published), Some(candidates)) => {
                 ensure(published.digest == candidates, CourseRefusal::CandidatesDiffer)?;
-                self.check_period(
-                    LegalPeriod::Candidates,
-                    published.at,
-                    self.act.at,
-                    self.rules.candidate_publish_days.value,
-                )
+                self.check_period(LegalPeriod::Candidates, published.at, self.act.at)
             }
         }
     }
@@ -288,7 +267,7 @@ impl Step<'_> {
         ensure(opens >= self.act.at, CourseRefusal::TooLate)?;
 
         // 物业管理条例 14 requires a minimum notice period for all owners.
-        self.check_period(LegalPeriod::Notice, self.act.at, opens, self.rules.notice_days.value)?;
+        self.check_period(LegalPeriod::Notice, self.act.at, opens)?;
 
         let window = self.rules.vote_window_days.value;
         let max = package.max_voting_days.map_or(window.max, |limit| limit.min(window.max));
@@ -359,11 +338,10 @@ impl Step<'_> {
         period: LegalPeriod,
         published: i64,
         at: i64,
-        length: Period,
     ) -> Result<(), CourseRefusal> {
         let evidence = self.evidence;
         match evidence.notices.get(&period) {
-            None => self.check_period_from(period, published, at, length),
+            None => self.check_period_from(period, published, at),
             Some(NoticeRecord::Incomplete) => {
                 self.waive(period, None, CourseRefusal::NoticeNotPosted)
             }
@@ -371,7 +349,7 @@ impl Step<'_> {
                 if *since > published {
                     self.next.began.insert(period, *since);
                 }
-                self.check_period_from(period, published.max(*since), at, length)
+                self.check_period_from(period, published.max(*since), at)
             }
         }
     }
@@ -381,8 +359,8 @@ impl Step<'_> {
         period: LegalPeriod,
         start: i64,
         at: i64,
-        length: Period,
     ) -> Result<(), CourseRefusal> {
+        let length = period.length(self.rules);
         let (due, refusal) = match due(&self.rules.calendar.value, start, length) {
             Ok((last_day, due)) => (Some(due), CourseRefusal::PeriodRuns { period, last_day }),
             // Without the holidays of a year nobody can say whether the period is over.
@@ -430,7 +408,8 @@ impl Step<'_> {
     /// Records a missed deadline without blocking the action. Nothing is recorded if the year's
     /// holidays are unknown, because a deadline on a holiday moves to a later day. The poll's
     /// timetable reports the missing year instead.
-    fn record_if_late(&mut self, period: LegalPeriod, start: i64, length: Period) {
+    fn record_if_late(&mut self, period: LegalPeriod, start: i64) {
+        let length = period.length(self.rules);
         let Ok((_, due)) = due(&self.rules.calendar.value, start, length) else { return };
         if self.act.at >= due {
             self.next.late.push(Late { period, due, at: self.act.at });

@@ -1,7 +1,7 @@
 //! Computes when the legal periods of a poll began and when they end.
 
 use jiff::civil::Date;
-use yepiao_election::rules::{Calendar, CalendarFault, Period, RuleSet};
+use yepiao_election::rules::{Calendar, CalendarFault, DayUnit, Period, RuleSet, Rules};
 
 use super::{Course, LegalPeriod, NoticeRecord, NoticeRecords};
 
@@ -17,6 +17,23 @@ pub struct PeriodDates {
     pub ends: Result<(Date, i64), CalendarFault>,
 }
 
+impl LegalPeriod {
+    /// The length that the rules require, which for voting is the minimum.
+    pub(crate) const fn length(self, rules: &Rules) -> Period {
+        match self {
+            Self::Roll => rules.roll_publish_days.value,
+            Self::Candidates => rules.candidate_publish_days.value,
+            Self::Notice => rules.notice_days.value,
+            Self::VoteWindow => {
+                Period { count: rules.vote_window_days.value.min, unit: DayUnit::Days }
+            }
+            Self::ResultPublish => rules.result_publish_days.value,
+            Self::ResultComment => rules.result_comment_days.value,
+            Self::Filing => rules.filing_days.value,
+        }
+    }
+}
+
 impl Course {
     /// Every period that has begun, in the order in which they begin. `notices` has the posting
     /// records for periods that no step has checked yet.
@@ -27,10 +44,10 @@ impl Course {
             Some(NoticeRecord::HangsSince(since)) => Some(*since),
             Some(NoticeRecord::Incomplete) | None => self.began.get(&period).copied(),
         };
-        let dates_of = |period, published: Option<i64>, length: Period| {
+        let dates_of = |period: LegalPeriod, published: Option<i64>| {
             let published = published?;
             let began = posted_at(period).map_or(published, |since| since.max(published));
-            Some(PeriodDates { period, began, ends: due(calendar, began, length) })
+            Some(PeriodDates { period, began, ends: due(calendar, began, period.length(rules)) })
         };
 
         let voting = self.begins().zip(self.ends()).map(|(began, ends)| {
@@ -42,29 +59,13 @@ impl Course {
 
         let counted = self.counted.map(|counted| counted.at);
         let all = [
-            dates_of(
-                LegalPeriod::Roll,
-                self.roll.map(|roll| roll.at),
-                rules.roll_publish_days.value,
-            ),
-            dates_of(
-                LegalPeriod::Candidates,
-                self.candidates.map(|list| list.at),
-                rules.candidate_publish_days.value,
-            ),
-            dates_of(
-                LegalPeriod::Notice,
-                self.announced.map(|announced| announced.at),
-                rules.notice_days.value,
-            ),
+            dates_of(LegalPeriod::Roll, self.roll.map(|roll| roll.at)),
+            dates_of(LegalPeriod::Candidates, self.candidates.map(|list| list.at)),
+            dates_of(LegalPeriod::Notice, self.announced.map(|announced| announced.at)),
             voting,
-            dates_of(LegalPeriod::ResultPublish, counted, rules.result_publish_days.value),
-            dates_of(
-                LegalPeriod::ResultComment,
-                self.result.map(|result| result.at),
-                rules.result_comment_days.value,
-            ),
-            dates_of(LegalPeriod::Filing, counted, rules.filing_days.value),
+            dates_of(LegalPeriod::ResultPublish, counted),
+            dates_of(LegalPeriod::ResultComment, self.result.map(|result| result.at)),
+            dates_of(LegalPeriod::Filing, counted),
         ];
         all.into_iter().flatten().collect()
     }

@@ -89,12 +89,5 @@ pub(super) fn describe_late_posting(kind: Kind, rules: &Rules) -> String {
 
 /// Returns how long this kind of notice must be on display.
 pub fn length(kind: Kind, rules: &Rules) -> Option<Period> {
-    use crate::course::LegalPeriod;
-    Some(match kind.period()? {
-        LegalPeriod::Roll => rules.roll_publish_days.value,
-        LegalPeriod::Candidates => rules.candidate_publish_days.value,
-        LegalPeriod::Notice => rules.notice_days.value,
-        LegalPeriod::ResultComment => rules.result_comment_days.value,
-        LegalPeriod::VoteWindow | LegalPeriod::ResultPublish | LegalPeriod::Filing => return None,
-    })
+    kind.period().map(|period| period.length(rules))
 }
