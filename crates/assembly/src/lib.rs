@@ -50,6 +50,7 @@ pub mod board;
 pub mod caveat;
 pub mod convener;
 pub mod course;
+mod day;
 #[cfg(feature = "service")]
 pub mod duties;
 pub mod encoding;

@@ -23,7 +23,7 @@ pub struct Plan {
     pub place: String,
     pub agenda: Vec<String>,
     /// The day on which members demanded this meeting, if they did.
-    #[serde(default, with = "crate::term::day::optional")]
+    #[serde(default, with = "crate::day::optional")]
     pub demanded_on: Option<Date>,
 }
 
@@ -37,7 +37,7 @@ pub struct Attendee {
     pub is_present: bool,
     /// The member's departure date, if known when the minutes were entered. They still count,
     /// because the departure was posted after the meeting.
-    #[serde(default, with = "crate::term::day::optional")]
+    #[serde(default, with = "crate::day::optional")]
     pub left_on: Option<Date>,
 }
 

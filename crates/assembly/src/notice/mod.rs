@@ -66,10 +66,10 @@ pub struct Notice {
 #[serde(deny_unknown_fields)]
 pub struct Window {
     /// First day, `2026-04-20`.
-    #[serde(with = "day")]
+    #[serde(with = "crate::day")]
     pub from: Date,
     /// Last day, to 24:00.
-    #[serde(with = "day")]
+    #[serde(with = "crate::day")]
     pub until: Date,
 }
 
@@ -147,23 +147,5 @@ impl Notice {
         }
 
         faults
-    }
-}
-
-/// Serialises dates as `2026-04-20`.
-mod day {
-    use jiff::civil::Date;
-    use serde::{Deserialize, Deserializer, Serializer, de};
-
-    pub(super) fn serialize<S: Serializer>(date: &Date, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(date)
-    }
-
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
-        deserializer: D,
-    ) -> Result<Date, D::Error> {
-        std::borrow::Cow::<'de, str>::deserialize(deserializer)?
-            .parse()
-            .map_err(|_| de::Error::custom("not a date"))
     }
 }

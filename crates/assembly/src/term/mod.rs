@@ -2,7 +2,6 @@
 //! computed from those facts by [`seats`](crate::seats).
 
 mod changes;
-pub(super) mod day;
 mod duties;
 pub mod length;
 pub mod notices;
@@ -21,6 +20,7 @@ use jiff::Span;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::day;
 use crate::role::Role;
 use crate::seats::{Dated, Fact, Place, Seating, replay};
 pub use crate::seats::{Event, EventKind};

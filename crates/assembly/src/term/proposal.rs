@@ -4,8 +4,9 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::day;
 use crate::term::ownership::Holding;
-use crate::term::{Event, Member, Term, day};
+use crate::term::{Event, Member, Term};
 
 /// The number of days for which a proposal can be confirmed.
 const PROPOSAL_DAYS: i64 = 30;

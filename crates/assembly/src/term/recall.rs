@@ -7,7 +7,8 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::term::{Term, day};
+use crate::day;
+use crate::term::Term;
 
 /// The number of days for which a draft restricts the member.
 const DRAFT_BINDS_DAYS: i64 = 30;

@@ -7,8 +7,9 @@ use jiff::civil::Date;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::Value;
 
+use crate::day;
 use crate::seats::{Dated, Fact, replay};
-use crate::term::{Candidacy, Event, EventKind, Member, Term, day};
+use crate::term::{Candidacy, Event, EventKind, Member, Term};
 
 impl Serialize for Term {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -8,10 +8,11 @@ pub(crate) fn serialize<S: Serializer>(date: &Date, serializer: S) -> Result<S::
 }
 
 pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Date, D::Error> {
-    String::deserialize(deserializer)?.parse().map_err(de::Error::custom)
+    String::deserialize(deserializer)?.parse().map_err(|_| de::Error::custom("not a date"))
 }
 
 /// Stores an optional date in the same format.
+#[cfg(feature = "service")]
 pub(crate) mod optional {
     use jiff::civil::Date;
     use serde::{Deserialize, Deserializer, Serialize as _, Serializer, de};
