@@ -16,7 +16,8 @@ use crate::unsupported_place::UnsupportedPlace;
 const MAX_NAMED: usize = 3;
 
 /// A warning for staff to read before they continue.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum Finding {
     /// Matters with these titles have no text.
     TextMissing(Vec<String>),
@@ -39,8 +40,10 @@ pub enum Finding {
     /// The seats and alternates have changed since the call for candidates stated these.
     SeatsChanged(String),
     /// A by-election would give the committee more members than the rules allow.
+    #[strum(serialize = "committee_size")]
     TooManyMembers { size: u16, max: u16 },
     /// A by-election would enlarge the committee to this even number of members.
+    #[strum(serialize = "committee_size")]
     EvenMembers(u16),
     /// The meeting notice would have to be posted everywhere by this day.
     PostingTight(Date),
@@ -52,6 +55,7 @@ pub enum Finding {
     /// posting.
     PetitionLimit { limit: Date, earliest: Date },
     /// These trustees have the same name as a candidate.
+    #[strum(serialize = "candidate_trustee")]
     CandidateTrustees(Vec<String>),
     /// An independent authority cannot make credentials for the service's address.
     NoHttps,
@@ -73,6 +77,7 @@ pub enum Finding {
     /// This secondary source says that online voting must use the government's platform.
     OfficialPlatform(String),
     /// This article prescribes the government's platform, but the poll takes phone votes anyway.
+    #[strum(serialize = "official_platform")]
     PlatformPrescribed(String),
     /// Owners may vote on the official platform, whose votes the result cannot include.
     PlatformNotCounted,
@@ -160,40 +165,11 @@ fn summarise_names(names: &[String], unit: &str) -> Text<String> {
 
 impl Finding {
     /// The stable code.
-    pub const fn code(&self) -> &'static str {
+    pub fn code(&self) -> &'static str {
         match self {
-            Self::TextMissing(_) => "text_missing",
-            Self::TextUnadapted(_) => "text_unadapted",
-            Self::SameTitle => "same_title",
-            Self::NoticeUnwritten(_) => "notice_unwritten",
-            Self::NoticeUnposted(..) => "notice_unposted",
-            Self::PeriodsOverlap { .. } => "periods_overlap",
-            Self::NominationRuns(_) => "nomination_runs",
-            Self::Namesakes(_) => "namesakes",
             Self::Candidates(warning) => warning.code(),
-            Self::SeatsChanged(_) => "seats_changed",
-            Self::TooManyMembers { .. } | Self::EvenMembers(_) => "committee_size",
-            Self::PostingTight(_) => "posting_tight",
-            Self::VotingShort(_) => "voting_short",
-            Self::GroupLimit(_) => "group_limit",
-            Self::PetitionLimit { .. } => "petition_limit",
-            Self::CandidateTrustees(_) => "candidate_trustee",
-            Self::NoHttps => "no_https",
-            Self::SmsSignature => "sms_signature",
-            Self::Undelivered(_) => "undelivered",
-            Self::Unreached(_) => "unreached",
-            Self::SingleTrustee => "single_trustee",
-            Self::NoSpareTrustee => "no_spare_trustee",
-            Self::OfficersMissing => "officers_missing",
-            Self::NamesakesUnanswered(_) => "namesakes_unanswered",
-            Self::OfficialPlatform(_) | Self::PlatformPrescribed(_) => "official_platform",
-            Self::PlatformNotCounted => "platform_not_counted",
-            Self::ChoicesToPost(_) => "choices_to_post",
-            Self::NamedVotes(_) => "named_votes",
-            Self::LongHoliday(..) => "long_holiday",
-            Self::HolidaysMissing(_) => "holidays_missing",
-            Self::UnsupportedPlace(_) => "unsupported_place",
             Self::Caveat(caveat) => caveat.code(),
+            _ => self.into(),
         }
     }
 

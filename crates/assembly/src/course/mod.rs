@@ -71,6 +71,8 @@ pub struct VotingExtension {
 /// A legal period of the rule set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum LegalPeriod {
     /// `roll_publish_days`: 名册公示期.
     Roll,

@@ -6,6 +6,8 @@ use yepiao_election::log::leaf::State;
 /// The states of a poll, in chronological order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum Phase {
     /// The poll is being drafted (草案).
     Draft,
@@ -70,21 +72,8 @@ impl Phase {
     }
 
     /// The stable identifier used in JSON.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Self::Draft => "draft",
-            Self::RollPublished => "roll_published",
-            Self::Nominating => "nominating",
-            Self::CandidatesPublished => "candidates_published",
-            Self::Announced => "announced",
-            Self::Open => "open",
-            Self::Closed => "closed",
-            Self::Counted => "counted",
-            Self::Published => "published",
-            Self::Final => "final",
-            Self::Filed => "filed",
-            Self::Cancelled => "cancelled",
-        }
+    pub fn word(self) -> &'static str {
+        self.into()
     }
 
     /// The display name, in Chinese and English.

@@ -9,7 +9,8 @@ use super::{LegalPeriod, Phase};
 use crate::english::english_date;
 
 /// Why an action on a poll is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum CourseRefusal {
     /// This role may not perform the action.
     WrongRole,
@@ -18,6 +19,7 @@ pub enum CourseRefusal {
     /// The rule set differs from the one fixed when the roll was published.
     OtherRules,
     /// The action is not possible in this state.
+    #[strum(serialize = "wrong_state")]
     WrongPhase(Phase),
     /// Some rows of the roll still need review.
     RowsWaiting(u32),
@@ -87,6 +89,7 @@ pub enum CourseRefusal {
     /// A reason is needed.
     ReasonMissing,
     /// A reason that cannot be printed.
+    #[strum(serialize = "reason_text")]
     Reason(TextFault),
     /// A date cannot be computed. The chair may waive the period with a reason.
     Calendar(CalendarFault),
@@ -94,16 +97,8 @@ pub enum CourseRefusal {
 
 impl LegalPeriod {
     /// The stable identifier used in JSON.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Self::Roll => "roll",
-            Self::Candidates => "candidates",
-            Self::Notice => "notice",
-            Self::VoteWindow => "vote_window",
-            Self::ResultPublish => "result_publish",
-            Self::ResultComment => "result_comment",
-            Self::Filing => "filing",
-        }
+    pub fn word(self) -> &'static str {
+        self.into()
     }
 
     /// The display name, in Chinese and English.
@@ -133,42 +128,8 @@ impl CourseRefusal {
     }
 
     /// The stable code.
-    pub const fn code(&self) -> &'static str {
-        match self {
-            Self::WrongRole => "wrong_role",
-            Self::ClockWentBack => "clock_went_back",
-            Self::OtherRules => "other_rules",
-            Self::WrongPhase(_) => "wrong_state",
-            Self::RowsWaiting(_) => "rows_waiting",
-            Self::SameAsPublished => "same_as_published",
-            Self::ObjectionsUnanswered(_) => "objections_unanswered",
-            Self::NoCandidates => "no_candidates",
-            Self::NominationsUndecided(_) => "nominations_undecided",
-            Self::NominationsOpen { .. } => "nominations_open",
-            Self::RollNotFrozen => "roll_not_frozen",
-            Self::RollDiffers => "roll_differs",
-            Self::CandidatesDiffer => "candidates_differ",
-            Self::NotNominated => "not_nominated",
-            Self::NoElection => "no_election",
-            Self::PeriodRuns { .. } => "period_runs",
-            Self::VoteWindow { .. } => "vote_window",
-            Self::EndsBeforeBeginning => "ends_before_beginning",
-            Self::TooEarly => "too_early",
-            Self::TooLate => "too_late",
-            Self::NoOpening => "no_opening",
-            Self::OpeningDiffers(_) => "opening_differs",
-            Self::NoticeNotPosted => "notice_not_posted",
-            Self::NoExtension => "no_extension",
-            Self::ExtendedBefore => "extended_before",
-            Self::ExtensionTooLong => "extension_too_long",
-            Self::SheetMissing => "sheet_missing",
-            Self::AuditFailed => "audit_failed",
-            Self::CertificateDiffers => "certificate_differs",
-            Self::NotEarlier => "not_earlier",
-            Self::ReasonMissing => "reason_missing",
-            Self::Reason(_) => "reason_text",
-            Self::Calendar(_) => "calendar",
-        }
+    pub fn code(&self) -> &'static str {
+        self.into()
     }
 
     /// A user-facing message that explains the error and what to do.

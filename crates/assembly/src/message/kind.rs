@@ -5,8 +5,9 @@ use serde::Serialize;
 use super::quiet::Purpose;
 
 /// A kind of message.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum Kind {
     /// 验证码: a one-time code, with `purpose` and `code`.
     Code,
@@ -26,16 +27,8 @@ pub enum Kind {
 
 impl Kind {
     /// The name in the database and in the list of messages.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Self::Code => "code",
-            Self::Trial => "trial",
-            Self::SlipSent => "slip_sent",
-            Self::SlipVoided => "slip_voided",
-            Self::BallotReceived => "ballot_received",
-            Self::BallotVoided => "ballot_voided",
-            Self::PaperReceived => "paper_received",
-        }
+    pub fn word(self) -> &'static str {
+        self.into()
     }
 
     /// Whether somebody is waiting for it now, or it may wait until the morning.

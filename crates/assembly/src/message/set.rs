@@ -4,6 +4,7 @@
 //! convener 工作人员 (staff), since the convening body varies. Carriers approve a text word for word,
 //! so a changed text needs a new name.
 
+use strum::VariantArray;
 use yepiao_election::language;
 use zeroize::Zeroizing;
 
@@ -20,7 +21,7 @@ pub enum TemplateSet {
 }
 
 /// The outcome of an owner's submission.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
     ClaimConfirmed,
@@ -38,7 +39,7 @@ pub enum Decision {
 }
 
 /// A staff action that an owner should check.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, VariantArray)]
 #[serde(rename_all = "snake_case")]
 pub enum Alert {
     /// The recipient's number is no longer registered to an owner on the roll.
@@ -46,7 +47,7 @@ pub enum Alert {
 }
 
 /// A message to staff or the operator that is not tied to a community.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, VariantArray)]
 pub enum StaffText {
     /// A one-time `code` for signing in or changing the account's phone number.
     Code,
@@ -209,17 +210,6 @@ impl CodeUse {
 }
 
 impl Decision {
-    const ALL: [Self; 8] = [
-        Self::ClaimConfirmed,
-        Self::ClaimRejected,
-        Self::NominationAccepted,
-        Self::NominationRejected,
-        Self::ObjectionAnswered,
-        Self::LineEntered,
-        Self::IssueAnswered,
-        Self::RequestAnswered,
-    ];
-
     pub const fn text(self) -> Text {
         match self {
             Self::ClaimConfirmed => Text::new(
@@ -269,8 +259,6 @@ impl Decision {
 }
 
 impl Alert {
-    const ALL: [Self; 1] = [Self::PhoneChanged];
-
     pub const fn text(self) -> Text {
         match self {
             Self::PhoneChanged => Text::new(
@@ -283,8 +271,6 @@ impl Alert {
 }
 
 impl StaffText {
-    const ALL: [Self; 3] = [Self::Code, Self::ResetLinkMade, Self::Trouble];
-
     pub const fn text(self) -> Text {
         match self {
             Self::Code => Text::new(
@@ -354,9 +340,9 @@ impl TemplateSet {
         ];
         texts
             .into_iter()
-            .chain(Decision::ALL.map(Decision::text))
-            .chain(Alert::ALL.map(Alert::text))
-            .chain(StaffText::ALL.map(StaffText::text))
+            .chain(Decision::VARIANTS.iter().copied().map(Decision::text))
+            .chain(Alert::VARIANTS.iter().copied().map(Alert::text))
+            .chain(StaffText::VARIANTS.iter().copied().map(StaffText::text))
             .map(register)
             .collect()
     }

@@ -55,7 +55,8 @@ enum Piece {
 }
 
 /// Why a text is not a valid template, or values do not fit it.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", prefix = "sms_")]
 pub enum TemplateFault {
     /// It does not begin with a signature of 2 to 12 characters in 【】, or has a second one.
     #[error("a template begins with one signature of 2 to 12 characters in 【】")]
@@ -85,17 +86,8 @@ pub enum TemplateFault {
 
 impl TemplateFault {
     /// The stable code.
-    pub const fn code(&self) -> &'static str {
-        match self {
-            Self::Signature => "sms_signature",
-            Self::Braces => "sms_braces",
-            Self::Text(_) => "sms_text",
-            Self::Selling(_) => "sms_selling",
-            Self::Steering(_) => "sms_steering",
-            Self::TooLong(_) => "sms_too_long",
-            Self::Variable(_) => "sms_variable",
-            Self::Value(_) => "sms_value",
-        }
+    pub fn code(&self) -> &'static str {
+        self.into()
     }
 }
 

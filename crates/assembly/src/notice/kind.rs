@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 use crate::course::{LegalPeriod, Phase};
 
 /// A kind of notice, in the order of an election.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, strum::IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum Kind {
     /// Formation of the preparatory group (筹备组成立).
     GroupFormed,
@@ -43,6 +44,7 @@ pub enum Kind {
 /// A part of a notice, in the order in which it is printed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(strum::VariantArray)]
 pub enum Part {
     /// The title.
     Title,
@@ -77,20 +79,7 @@ impl Part {
     }
 
     /// All parts in order.
-    pub const ALL: [Self; 12] = [
-        Self::Title,
-        Self::Salutation,
-        Self::LegalBasis,
-        Self::Matter,
-        Self::TimeWindow,
-        Self::PlaceAndWay,
-        Self::CountingRules,
-        Self::EffectOfSilence,
-        Self::Objections,
-        Self::Annexes,
-        Self::Signature,
-        Self::Date,
-    ];
+    pub const ALL: &[Self] = <Self as strum::VariantArray>::VARIANTS;
 
     /// The display name, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
@@ -151,24 +140,8 @@ impl Kind {
     }
 
     /// Its stable name, as in JSON.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Self::GroupFormed => "group_formed",
-            Self::Roll => "roll",
-            Self::DraftRules => "draft_rules",
-            Self::CandidateMethod => "candidate_method",
-            Self::CallForCandidates => "call_for_candidates",
-            Self::Candidates => "candidates",
-            Self::Meeting => "meeting",
-            Self::VotingOpens => "voting_opens",
-            Self::Reminder => "reminder",
-            Self::Extension => "extension",
-            Self::Counting => "counting",
-            Self::Result => "result",
-            Self::FirstCommitteeMeeting => "first_committee_meeting",
-            Self::Filing => "filing",
-            Self::Correction => "correction",
-        }
+    pub fn word(self) -> &'static str {
+        self.into()
     }
 
     /// The display name, in Chinese and English.
@@ -235,7 +208,7 @@ impl Kind {
                     | Part::Date
             )
         };
-        Part::ALL.into_iter().filter(|part| common(part) || specific.contains(part)).collect()
+        Part::ALL.iter().copied().filter(|part| common(part) || specific.contains(part)).collect()
     }
 
     /// Whether it publishes a document by its digest: the masked roll, the candidates, the package

@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 /// The content of a column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum Field {
     /// The building (楼栋).
     Building,
@@ -90,27 +92,8 @@ impl Field {
     }
 
     /// The name in JSON and in `--map`.
-    pub const fn key(self) -> &'static str {
-        match self {
-            Self::Building => "building",
-            Self::Stair => "stair",
-            Self::Room => "room",
-            Self::Address => "address",
-            Self::Use => "use",
-            Self::Area => "area",
-            Self::AreaBasis => "area_basis",
-            Self::Certificate => "certificate",
-            Self::Name => "name",
-            Self::IdKind => "id_kind",
-            Self::IdNumber => "id_number",
-            Self::Phone => "phone",
-            Self::Share => "share",
-            Self::Developer => "developer",
-            Self::Representative => "representative",
-            Self::Guardian => "guardian",
-            Self::Remark => "remark",
-            Self::Ignored => "ignored",
-        }
+    pub fn key(self) -> &'static str {
+        self.into()
     }
 
     /// Parses a field's Chinese or English name, as given to `--map`.
