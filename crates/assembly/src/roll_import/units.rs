@@ -6,7 +6,7 @@ use yepiao_election::roll::{AreaBasis, DeveloperHolding, Identity, UnitAddress, 
 use yepiao_election::weight::{SquareMetres, exact_sum};
 
 use super::code::{Correction, OTHERS, Repair, RowCode, RowPosition};
-use super::draft::Draft;
+use super::draft::{Draft, Owner};
 use super::field::Field;
 use super::layout::mentions_transfer;
 use super::notes::Note;
@@ -31,27 +31,20 @@ pub(super) fn compare(reading: &mut Reading) {
 fn mark_shared_certificates(drafts: &mut [Draft]) -> usize {
     let mut count = 0_usize;
     for mut rows in group_multi_row_units(drafts) {
-        rows.retain(|row| {
-            drafts.get(*row).is_some_and(|draft| draft.relation != Some(Relation::Other))
-        });
+        rows.retain(|draft| draft.relation != Some(Relation::Other));
 
         // Text such as 办理中 (pending) is not a certificate number.
-        let certificate = find_unique_value(drafts, &rows, |draft| Some(draft.certificate.clone()))
-            .unwrap_or_default();
-        let is_one_owner =
-            find_unique_value(drafts, &rows, |draft| Some(draft.owners.clone())).is_some();
+        let certificate =
+            find_unique_value(&rows, |draft| Some(draft.certificate.clone())).unwrap_or_default();
+        let is_one_owner = are_alike(&rows, |draft| draft.owners.clone());
         if certificate.bytes().filter(u8::is_ascii_digit).count() >= 3
             && !is_one_owner
-            && find_unique_value(drafts, &rows, |draft| Some(draft.resold)) == Some(false)
+            && find_unique_value(&rows, |draft| Some(draft.resold)) == Some(false)
         {
-            for row in rows {
-                if let Some(draft) = drafts
-                    .get_mut(row)
-                    .filter(|draft| draft.owners.iter().all(|owner| owner.share.is_none()))
-                {
-                    draft.co_owned = true;
-                    count = count.saturating_add(1);
-                }
+            rows.retain(|draft| draft.owners.iter().all(|owner| owner.share.is_none()));
+            count = count.saturating_add(rows.len());
+            for draft in rows {
+                draft.co_owned = true;
             }
         }
     }
@@ -151,7 +144,7 @@ fn resolve_developer(drafts: &mut [Draft]) {
     for draft in drafts.iter_mut().filter(|draft| draft.has_developer_alias) {
         match only {
             Some((identity, name)) => {
-                let owner = super::draft::Owner {
+                let owner = Owner {
                     name: name.clone(),
                     identity: Some(identity.clone()),
                     share: None,
@@ -165,25 +158,26 @@ fn resolve_developer(drafts: &mut [Draft]) {
     }
 }
 
-/// Groups row indices by unit, omitting units with only one row.
-fn group_multi_row_units(drafts: &[Draft]) -> Vec<Vec<usize>> {
-    let mut units: BTreeMap<[&str; 3], Vec<usize>> = BTreeMap::new();
-    for (position, draft) in
-        drafts.iter().enumerate().filter(|(_, draft)| !draft.address.room.is_empty())
-    {
-        let UnitAddress { building, stair, room } = &draft.address;
-        units.entry([building, stair, room]).or_default().push(position);
+/// Groups the rows by unit, omitting units with only one row.
+fn group_multi_row_units(drafts: &mut [Draft]) -> impl Iterator<Item = Vec<&mut Draft>> {
+    let mut units: BTreeMap<[String; 3], Vec<&mut Draft>> = BTreeMap::new();
+    for draft in drafts.iter_mut().filter(|draft| !draft.address.room.is_empty()) {
+        units.entry(unit_key(draft)).or_default().push(draft);
     }
-    units.into_values().filter(|rows| rows.len() > 1).collect()
+    units.into_values().filter(|rows| rows.len() > 1)
+}
+
+fn unit_key(draft: &Draft) -> [String; 3] {
+    let UnitAddress { building, stair, room } = draft.address.clone();
+    [building, stair, room]
 }
 
 /// The value that the rows agree on, or `None` if it is missing or they conflict.
-fn find_unique_value<T: PartialEq + Clone>(
-    drafts: &[Draft],
-    rows: &[usize],
+fn find_unique_value<T: PartialEq>(
+    rows: &[&mut Draft],
     of: impl Fn(&Draft) -> Option<T>,
 ) -> Option<T> {
-    let mut values = rows.iter().filter_map(|row| drafts.get(*row)).filter_map(of);
+    let mut values = rows.iter().filter_map(|draft| of(draft));
     let first = values.next()?;
     values.all(|value| value == first).then_some(first)
 }
@@ -200,29 +194,20 @@ const fn rank_area_basis(basis: AreaBasis) -> u8 {
 /// Fills a row's missing values from other rows of the same unit.
 fn fill_from_same_unit(drafts: &mut [Draft]) {
     for rows in group_multi_row_units(drafts) {
-        let area = find_unique_value(drafts, &rows, |draft| draft.area);
-        let purpose = find_unique_value(drafts, &rows, |draft| draft.purpose);
-        let basis = rows
-            .iter()
-            .filter_map(|row| drafts.get(*row)?.basis)
-            .min_by_key(|basis| rank_area_basis(*basis));
-        let representative = find_unique_value(drafts, &rows, |draft| draft.representative.clone());
-        let certificate = rows
-            .iter()
-            .filter_map(|row| drafts.get(*row))
-            .map(|draft| draft.certificate.clone())
-            .max();
-        let holding = find_unique_value(drafts, &rows, |draft| draft.developer);
+        let area = find_unique_value(&rows, |draft| draft.area);
+        let purpose = find_unique_value(&rows, |draft| draft.purpose);
+        let basis =
+            rows.iter().filter_map(|draft| draft.basis).min_by_key(|basis| rank_area_basis(*basis));
+        let representative = find_unique_value(&rows, |draft| draft.representative.clone());
+        let certificate = rows.iter().map(|draft| draft.certificate.clone()).max();
+        let holding = find_unique_value(&rows, |draft| draft.developer);
 
-        for row in rows {
-            let Some(draft) = drafts.get_mut(row) else { continue };
-            let empty = |draft: &Draft| {
-                draft
-                    .problems
-                    .iter()
-                    .any(|wait| wait.code == RowCode::AreaMissing && wait.found.trim().is_empty())
-            };
-            if let Some(centi) = area.filter(|_| draft.area.is_none() && empty(draft)) {
+        for draft in rows {
+            let is_blank = draft
+                .problems
+                .iter()
+                .any(|wait| wait.code == RowCode::AreaMissing && wait.found.trim().is_empty());
+            if let Some(centi) = area.filter(|_| draft.area.is_none() && is_blank) {
                 draft.area = Some(centi);
                 draft.problems.retain(|wait| wait.code != RowCode::AreaMissing);
                 let to = SquareMetres(centi).to_string();
@@ -247,15 +232,9 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
     let mut repeated = Vec::new();
     let mut duplicates: BTreeSet<RowPosition> = BTreeSet::new();
     for rows in group_multi_row_units(drafts) {
-        let mut kept: Vec<usize> = Vec::new();
-        for row in rows {
-            let Some(draft) = drafts.get(row) else { continue };
-            let first = kept
-                .iter()
-                .take(OTHERS)
-                .filter_map(|kept| drafts.get(*kept))
-                .find(|first| is_duplicate(first, draft));
-            match first {
+        let mut kept: Vec<&mut Draft> = Vec::new();
+        for draft in rows {
+            match kept.iter().take(OTHERS).find(|first| is_duplicate(first, draft)) {
                 Some(first) => {
                     duplicates.insert(draft.at);
                     repeated.push(Correction {
@@ -266,14 +245,14 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
                         code: Repair::RowRepeated,
                     });
                 }
-                None => kept.push(row),
+                None => kept.push(draft),
             }
         }
 
         // Outdated rows are reviewed first, and hold back the unit's other rows until then.
-        kept.retain(|row| drafts.get(*row).is_some_and(|draft| !draft.is_outdated()));
-        if kept.len() > 1 && !are_co_owners(drafts, &kept) {
-            flag_duplicate_unit(drafts, &kept);
+        kept.retain(|draft| !draft.is_outdated());
+        if kept.len() > 1 && !are_co_owners(&mut kept) {
+            flag_duplicate_unit(kept);
         }
     }
 
@@ -282,10 +261,8 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
 
     let mut held = BTreeSet::new();
     for rows in group_multi_row_units(drafts) {
-        let problems =
-            |row: &usize| drafts.get(*row).is_some_and(|draft| !draft.problems.is_empty());
-        if rows.iter().any(problems) {
-            let free = rows.iter().filter(|row| !problems(row)).filter_map(|row| drafts.get(*row));
+        if rows.iter().any(|draft| !draft.problems.is_empty()) {
+            let free = rows.iter().filter(|draft| draft.problems.is_empty());
             held.extend(free.map(|draft| draft.at));
         }
     }
@@ -295,12 +272,8 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
 /// Flags units whose shares total less than 100%, which suggests a missing co-owner.
 fn flag_incomplete_shares(drafts: &mut [Draft]) {
     let mut shares: BTreeMap<[String; 3], Option<u64>> = BTreeMap::new();
-    let key = |draft: &Draft| {
-        let UnitAddress { building, stair, room } = draft.address.clone();
-        [building, stair, room]
-    };
     for draft in drafts.iter() {
-        let sum = shares.entry(key(draft)).or_insert(Some(0));
+        let sum = shares.entry(unit_key(draft)).or_insert(Some(0));
         for owner in &draft.owners {
             let part = owner.share.as_deref().and_then(per_ten_thousand);
             *sum = part.and_then(|part| (*sum)?.checked_add(part));
@@ -308,14 +281,10 @@ fn flag_incomplete_shares(drafts: &mut [Draft]) {
     }
 
     for draft in drafts.iter_mut().filter(|draft| !draft.owners.is_empty()) {
-        if shares.get(&key(draft)).copied().flatten().is_some_and(|sum| sum > 0 && sum < 9_900) {
-            let found = draft
-                .owners
-                .iter()
-                .filter_map(|owner| owner.share.clone())
-                .collect::<Vec<_>>()
-                .join("、");
-            draft.flag_for_review(RowCode::TwoOwnersUnclear, Field::Share, &found);
+        if let Some(Some(1..9_900)) = shares.get(&unit_key(draft)) {
+            let found: Vec<&str> =
+                draft.owners.iter().filter_map(|owner| owner.share.as_deref()).collect();
+            draft.flag_for_review(RowCode::TwoOwnersUnclear, Field::Share, &found.join("、"));
         }
     }
 }
@@ -345,81 +314,57 @@ fn is_duplicate(first: &Draft, later: &Draft) -> bool {
 /// Whether a unit's rows are clearly co-owners. They must agree on the unit, name different people
 /// and show joint ownership through complete shares, a representative, a merged cell or the word
 /// 共有.
-fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
-    let of = |drafts: &[Draft], of: &dyn Fn(&Draft) -> String| {
-        rows.iter().filter_map(|row| drafts.get(*row)).map(of).collect::<BTreeSet<String>>().len()
-            == 1
-    };
-    let has_one_area = of(drafts, &|draft| draft.area.unwrap_or(0).to_string());
-    let agree = of(drafts, &|draft| format!("{:?}", draft.developer))
-        && of(drafts, &|draft| format!("{:?}", draft.likely_use()))
-        && of(drafts, &|draft| draft.representative.clone().unwrap_or_default());
+fn are_co_owners(rows: &mut [&mut Draft]) -> bool {
+    let has_one_area = are_alike(rows, |draft| draft.area.unwrap_or(0));
+    let agree = are_alike(rows, |draft| draft.developer)
+        && are_alike(rows, Draft::likely_use)
+        && are_alike(rows, |draft| draft.representative.clone().unwrap_or_default());
 
     let mut holders = BTreeSet::new();
-    let mut twice = false;
-    for owner in rows.iter().filter_map(|row| drafts.get(*row)).flat_map(|draft| &draft.owners) {
-        let key = owner
-            .identity
-            .as_ref()
-            .map_or_else(|| owner.name.clone(), |identity| identity.number.clone());
-        twice |= !holders.insert(key);
-    }
-
+    let twice =
+        !rows.iter().flat_map(|draft| &draft.owners).all(|owner| holders.insert(owner.key()));
     if !agree || twice || !has_one_area {
-        for row in rows {
-            if let Some(draft) = drafts.get_mut(*row) {
-                draft.doubts.unconfirmable.push(RowCode::UnitTwice);
-                draft.doubts.only_areas_differ = agree && !twice;
-            }
+        for draft in rows {
+            draft.doubts.unconfirmable.push(RowCode::UnitTwice);
+            draft.doubts.only_areas_differ = agree && !twice;
         }
         return false;
     }
 
-    let confirmed = rows.iter().any(|row| {
-        drafts.get(*row).is_some_and(|draft| draft.confirmed.contains(&RowCode::UnitTwice))
-    });
-    if confirmed {
-        for row in rows {
-            if let Some(draft) = drafts.get_mut(*row) {
-                draft.used.push(RowCode::UnitTwice);
-            }
+    if rows.iter().any(|draft| draft.confirmed.contains(&RowCode::UnitTwice)) {
+        for draft in rows {
+            draft.used.push(RowCode::UnitTwice);
         }
         return true;
     }
 
-    let units: Vec<&Draft> = rows.iter().filter_map(|row| drafts.get(*row)).collect();
-    let representative = units.iter().filter_map(|draft| draft.representative.as_ref()).next();
-    let represented = representative.is_some_and(|name| {
-        units.iter().flat_map(|draft| &draft.owners).any(|owner| owner.name == *name)
-    });
-    let later = units.iter().skip(1).all(|draft| draft.co_owned);
-    let is_declared = units.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
+    let owners: Vec<&Owner> = rows.iter().flat_map(|draft| &draft.owners).collect();
+    let representative = rows.iter().find_map(|draft| draft.representative.as_ref());
+    let represented =
+        representative.is_some_and(|name| owners.iter().any(|owner| owner.name == *name));
+    let later = rows.iter().skip(1).all(|draft| draft.co_owned);
+    let is_declared = rows.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
     // 共有 in the buyers' row does not make the seller a co-owner.
-    let has_one_history = units
-        .iter()
-        .map(|draft| mentions_transfer(&draft.remarks))
-        .collect::<BTreeSet<bool>>()
-        .len()
-        == 1;
+    let has_one_history = are_alike(rows, |draft| mentions_transfer(&draft.remarks));
     represented
-        || (has_one_history && (later || (is_declared && shares_are_consistent(&units))))
-        || shares_are_complete(&units)
+        || (has_one_history && (later || (is_declared && shares_are_consistent(&owners))))
+        || shares_are_complete(&owners)
+}
+
+fn are_alike<T: PartialEq>(rows: &[&mut Draft], of: impl Fn(&Draft) -> T) -> bool {
+    find_unique_value(rows, |draft| Some(of(draft))).is_some()
 }
 
 /// Whether the shares are consistent with a declared co-ownership (共有).
-fn shares_are_consistent(units: &[&Draft]) -> bool {
-    let owners = units.iter().flat_map(|draft| &draft.owners);
-    let shares: Vec<&String> = owners.filter_map(|owner| owner.share.as_ref()).collect();
-    shares.is_empty()
-        || shares_are_complete(units)
-        || shares.iter().all(|share| per_ten_thousand(share).is_none())
+fn shares_are_consistent(owners: &[&Owner]) -> bool {
+    let mut shares = owners.iter().filter_map(|owner| owner.share.as_deref());
+    shares_are_complete(owners) || shares.all(|share| per_ten_thousand(share).is_none())
 }
 
 /// Whether every owner has a share and the shares total 100%.
-fn shares_are_complete(units: &[&Draft]) -> bool {
-    let owners = units.iter().flat_map(|draft| &draft.owners);
+fn shares_are_complete(owners: &[&Owner]) -> bool {
     let parts: Option<Vec<u64>> =
-        owners.map(|owner| per_ten_thousand(owner.share.as_deref()?)).collect();
+        owners.iter().map(|owner| per_ten_thousand(owner.share.as_deref()?)).collect();
     // Allow for rounding, as with thirds.
     parts.is_some_and(|parts| (9_900..=10_100).contains(&exact_sum(parts)))
 }
@@ -443,15 +388,12 @@ fn per_ten_thousand(share: &str) -> Option<u64> {
     if part <= 100 { part.checked_mul(100) } else { Some(part) }
 }
 
-fn flag_duplicate_unit(drafts: &mut [Draft], rows: &[usize]) {
-    let all: Vec<RowPosition> =
-        rows.iter().filter_map(|row| drafts.get(*row)).map(|draft| draft.at).collect();
-    for row in rows {
-        if let Some(draft) = drafts.get_mut(*row) {
-            let others = all.iter().copied().filter(|at| *at != draft.at).take(OTHERS).collect();
-            let address = draft.address.to_string();
-            // Bypass `flag_for_review`, because confirmations have already been checked.
-            draft.add_problem(RowCode::UnitTwice, Field::Room, address, others);
-        }
+fn flag_duplicate_unit(rows: Vec<&mut Draft>) {
+    let all: Vec<RowPosition> = rows.iter().map(|draft| draft.at).collect();
+    for draft in rows {
+        let others = all.iter().copied().filter(|at| *at != draft.at).take(OTHERS).collect();
+        let address = draft.address.to_string();
+        // Bypass `flag_for_review`, because confirmations have already been checked.
+        draft.add_problem(RowCode::UnitTwice, Field::Room, address, others);
     }
 }

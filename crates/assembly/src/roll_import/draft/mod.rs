@@ -28,6 +28,13 @@ pub(super) struct Owner {
     pub(super) phones: Vec<String>,
 }
 
+impl Owner {
+    /// The ID number, or the name if there is none.
+    pub(super) fn key(&self) -> &str {
+        self.identity.as_ref().map_or(&self.name, |identity| &identity.number)
+    }
+}
+
 /// A parsed row, before it is compared with other rows.
 pub(super) struct Draft {
     pub(super) at: RowPosition,

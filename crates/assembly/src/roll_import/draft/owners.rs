@@ -236,11 +236,7 @@ impl Draft {
 
     /// Flags a row that repeats an owner: either a duplicate, or someone else's ID number.
     fn check_duplicate_owners(&mut self, cells: &Cells<'_>) {
-        let key = |owner: &Owner| match &owner.identity {
-            Some(identity) => identity.number.clone(),
-            None => owner.name.clone(),
-        };
-        let different: BTreeSet<String> = self.owners.iter().map(key).collect();
+        let different: BTreeSet<&str> = self.owners.iter().map(Owner::key).collect();
         if different.len() < self.owners.len() {
             // This cannot be confirmed, because the roll does not allow duplicates.
             self.flag_for_correction(
