@@ -66,8 +66,7 @@ pub(super) enum LineKind {
 }
 
 pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
-    let filled_cells =
-        |field| layout.cells(line, field).filter(|cell| !cell.merged && !cell.is_blank());
+    let filled_cells = |field| layout.cells(line, field).filter(|cell| cell.is_filled());
     let has_facts = filled_cells(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
         || filled_cells(Field::IdNumber).any(is_id_number);
 
@@ -172,7 +171,7 @@ fn is_id_number(cell: &Cell) -> bool {
 }
 
 fn is_row(layout: &Layout, line: &Line) -> bool {
-    let has_value = |field| layout.cells(line, field).any(|cell| !cell.merged && !cell.is_blank());
+    let has_value = |field| layout.cells(line, field).any(Cell::is_filled);
     if ![Field::Room, Field::Address, Field::Name, Field::IdNumber, Field::Area]
         .into_iter()
         .any(has_value)
@@ -202,7 +201,7 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
     let mut names = layout.cells(line, Field::Name);
     // A totals row such as `合计 | 1200.5 | 12户` can also fill the room and name columns.
     let identified = places
-        .any(|cell| !cell.merged && !cell.is_blank() && !is_sum(&tight(&cell.text).to_lowercase()))
+        .any(|cell| cell.is_filled() && !is_sum(&tight(&cell.text).to_lowercase()))
         && names.any(|cell| !cell.merged && cell.text.trim().starts_with(char::is_alphabetic));
 
     // A row with only an area, and no merged cells, is a total.
@@ -238,8 +237,7 @@ fn is_heading(layout: &Layout, line: &Line) -> bool {
         return false;
     }
 
-    let filled =
-        layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.merged && !cell.is_blank());
+    let filled = layout.columns.iter().zip(&line.cells).filter(|(_, cell)| cell.is_filled());
     let (same, other): (Vec<_>, Vec<_>) =
         filled.partition(|(column, cell)| column.is_headed(&cell.text));
     same.len() >= 3 || (same.len() == 2 && other.is_empty())

@@ -87,7 +87,7 @@ fn describe_other_lines(sheet: &Sheet, is_row: &BTreeMap<u32, bool>, rows: usize
     let mut stated_pages = 0;
 
     for line in sheet.lines.iter().filter(|line| is_row.get(&line.number) != Some(&true)) {
-        let cells = line.cells.iter().filter(|cell| !cell.merged && !cell.is_blank());
+        let cells = line.cells.iter().filter(|cell| cell.is_filled());
         let cells: Vec<&str> = cells.map(|cell| cell.text.as_str()).collect();
         // A table that was not read has its own warning.
         if cells.len() > 2 && !is_row.contains_key(&line.number) {

@@ -15,7 +15,7 @@ use super::habits::Conventions;
 use super::layout::{Layout, Mark};
 use super::lines::{LineKind, classify};
 use super::notes::Note;
-use super::sheet::{Book, Line};
+use super::sheet::{Book, Cell, Line};
 use super::value::{identity, owner};
 use super::{omissions, without_ids};
 
@@ -142,9 +142,7 @@ impl Reading {
                 self.recognised.insert(at);
             }
             if kind != LineKind::Row {
-                self.skipped.extend(
-                    line.cells.iter().any(|cell| !cell.merged && !cell.is_blank()).then_some(at),
-                );
+                self.skipped.extend(line.cells.iter().any(Cell::is_filled).then_some(at));
                 if let LineKind::Title(title) = kind {
                     let before = section.clone();
                     let ends_use = has_rows

@@ -25,7 +25,7 @@ impl Section {
         let texts: Vec<&str> = line
             .cells
             .iter()
-            .filter(|cell| !cell.merged && !cell.is_blank())
+            .filter(|cell| cell.is_filled())
             .map(|cell| cell.text.as_str())
             .collect();
         let is_sentence = |text: &&str| {

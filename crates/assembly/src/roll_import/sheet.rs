@@ -76,6 +76,11 @@ impl Cell {
         self.text.trim().is_empty()
     }
 
+    /// Whether the cell has text that was not copied from a merged cell above.
+    pub(super) fn is_filled(&self) -> bool {
+        !self.merged && !self.is_blank()
+    }
+
     pub fn is_empty(&self) -> bool {
         self.text.is_empty()
     }

@@ -11,7 +11,7 @@ use super::field::Field;
 use super::layout::mentions_transfer;
 use super::notes::Note;
 use super::reading::Reading;
-use super::value::area::{Area, area};
+use super::value::area::area;
 use super::value::date;
 use super::value::relation::Relation;
 
@@ -371,10 +371,7 @@ fn shares_are_complete(owners: &[&Owner]) -> bool {
 
 /// `50%`, `1/2` or `0.5` in ten-thousandths.
 fn per_ten_thousand(share: &str) -> Option<u64> {
-    let number = |text: &str| match area(text) {
-        Area::Known { centi, .. } => Some(centi),
-        _ => None,
-    };
+    let number = |text: &str| area(text).centi();
     if let Some(percent) = share.strip_suffix('%') {
         return number(percent);
     }

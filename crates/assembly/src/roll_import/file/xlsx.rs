@@ -23,8 +23,7 @@ pub(super) fn read(
     mut budget: Budget,
     unread: Unread,
 ) -> Result<Book, ImportRefusal> {
-    let mut workbook: Xlsx<_> =
-        Xlsx::new(Cursor::new(bytes)).map_err(|error| to_refusal(&error))?;
+    let mut workbook: Xlsx<_> = Xlsx::new(Cursor::new(bytes))?;
     let sheets = workbook
         .sheets_metadata()
         .iter()
@@ -44,10 +43,12 @@ pub(super) fn read(
     Ok(Book { sheets: visible.chain(hidden).collect::<Result<_, _>>()? })
 }
 
-fn to_refusal(error: &XlsxError) -> ImportRefusal {
-    match error {
-        XlsxError::Password => ImportRefusal::Password,
-        _ => ImportRefusal::Damaged,
+impl From<XlsxError> for ImportRefusal {
+    fn from(error: XlsxError) -> Self {
+        match error {
+            XlsxError::Password => Self::Password,
+            _ => Self::Damaged,
+        }
     }
 }
 
@@ -60,15 +61,11 @@ fn read_sheet(
     let from_1904 = workbook.has_1904_epoch();
     let mut grid = Grid::default();
     let mut formulas = Formulas::new();
-    let struck_cells =
-        list_cells(workbook, &name, is_struck).map_err(|error| to_refusal(&error))?;
-    let number_cells =
-        list_cells(workbook, &name, is_chinese_general).map_err(|error| to_refusal(&error))?;
+    let struck_cells = list_cells(workbook, &name, is_struck)?;
+    let number_cells = list_cells(workbook, &name, is_chinese_general)?;
 
-    let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| to_refusal(&error))?;
-    while let Some(found) =
-        reader.next_cell_with_formula_metadata().map_err(|error| to_refusal(&error))?
-    {
+    let mut reader = workbook.worksheet_cells_reader(&name)?;
+    while let Some(found) = reader.next_cell_with_formula_metadata()? {
         let format = Format { is_struck: struck_cells.contains(&found.pos), ..Format::default() };
         let cell = match &found.value {
             DataRef::DateTime(date) if number_cells.contains(&found.pos) => {

@@ -170,17 +170,14 @@ pub(super) fn texts(lines: &[Line], index: usize) -> impl Iterator<Item = &str> 
     lines
         .iter()
         .filter_map(move |line| line.cell(index))
-        .filter(|cell| !cell.merged && !cell.is_blank())
+        .filter(|cell| cell.is_filled())
         .map(|cell| cell.text.trim())
 }
 
 /// Whether a column's content is plausible for the field.
 pub(super) fn fits(lines: &[Line], index: usize, field: Field) -> bool {
     match field {
-        Field::Area => {
-            share(lines, index, |text, _| matches!(area::area(text), area::Area::Known { .. }))
-                >= 60
-        }
+        Field::Area => share(lines, index, |text, _| area::area(text).centi().is_some()) >= 60,
         Field::IdNumber if texts(lines, index).next().is_none() => true,
         _ => DETECTORS
             .iter()

@@ -224,6 +224,11 @@ impl Meaning {
             _ => None,
         }
     }
+
+    /// Whose `field` the column holds.
+    pub(super) fn person(self, field: Field) -> Option<Who> {
+        if let Self::Person(own, who) = self { (own == field).then_some(who) } else { None }
+    }
 }
 
 /// Appends a bracketed note to the heading if it is a qualifier (`电话（租户）`) rather than an

@@ -425,7 +425,7 @@ fn read_title(text: &str) -> Option<&'static str> {
 
 /// The text of a line that has one cell.
 fn single_cell_text(line: &Line) -> Option<&str> {
-    let mut cells = line.cells.iter().filter(|cell| !cell.merged && !cell.is_blank());
+    let mut cells = line.cells.iter().filter(|cell| cell.is_filled());
     cells.next().filter(|_| cells.next().is_none()).map(|cell| cell.text.as_str())
 }
 

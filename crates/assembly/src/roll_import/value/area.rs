@@ -37,6 +37,13 @@ pub(in crate::roll_import) enum Area {
     Missing,
 }
 
+impl Area {
+    /// The area in hundredths of a square metre, if it is known.
+    pub(in crate::roll_import) const fn centi(self) -> Option<u64> {
+        if let Self::Known { centi, .. } = self { Some(centi) } else { None }
+    }
+}
+
 /// Reads `89.56`, `89.56㎡`, `1,286.40 平方米`. Further decimals are rounded half up.
 pub(in crate::roll_import) fn area(text: &str) -> Area {
     let text = plain(text);

@@ -8,13 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use yepiao_election::roll::UnitUse;
 
 use super::guess::{self, share, texts};
+use super::headings::SUBSTRING_RANK;
 use super::meaning::{AreaKind, Meaning, Who};
 use super::parking::bare_use;
 use super::{Column, Mapping, Role};
 use crate::roll_import::field::Field;
 use crate::roll_import::notes::Note;
 use crate::roll_import::sheet::Line;
-use crate::roll_import::value::area::{Area, area};
+use crate::roll_import::value::area::area;
 use crate::roll_import::value::width::tight;
 use crate::roll_import::value::{owner, part, place, word};
 
@@ -110,12 +111,9 @@ impl Assignment<'_> {
 
     /// The unassigned candidates for a field, with their ranks.
     fn candidates_for(&self, field: Field) -> Vec<(usize, usize)> {
-        self.free(|meaning| {
-            if let Meaning::Field(own, rank) = meaning {
-                (own == field).then_some(rank)
-            } else {
-                None
-            }
+        self.free(|meaning| match meaning {
+            Meaning::Field(own, rank) if own == field => Some(rank),
+            _ => None,
         })
     }
 
@@ -171,7 +169,7 @@ impl Assignment<'_> {
                         && heading.contains('址')
                         && mostly(|text, _| place::address(text).is_some()) =>
                 {
-                    *meaning = Meaning::Field(Field::Address, super::headings::SUBSTRING_RANK);
+                    *meaning = Meaning::Field(Field::Address, SUBSTRING_RANK);
                 }
                 _ => {}
             }
@@ -183,13 +181,13 @@ impl Assignment<'_> {
                 Meaning::Field(
                     Field::Use | Field::Building | Field::Room | Field::Address,
                     rank
-                ) if rank < super::headings::SUBSTRING_RANK
+                ) if rank < SUBSTRING_RANK
             );
             if !is_certain && share(self.lines, index, |text, _| bare_use(text).is_some()) >= 90 {
                 let says =
                     |wanted| texts(self.lines, index).any(|text| bare_use(text) == Some(wanted));
                 if says(UnitUse::Parking) && says(UnitUse::Residential) {
-                    *meaning = Meaning::Field(Field::Use, super::headings::SUBSTRING_RANK);
+                    *meaning = Meaning::Field(Field::Use, SUBSTRING_RANK);
                 }
             }
         }
@@ -235,8 +233,7 @@ impl Assignment<'_> {
         // If there is a room column, `其他地址` is the owner's mailing address.
         if let (Some(room), Some(address)) =
             (self.taken(Field::Room, Role::Whole), self.taken(Field::Address, Role::Whole))
-            && self.meanings.get(address)
-                == Some(&Meaning::Field(Field::Address, super::headings::SUBSTRING_RANK))
+            && self.meanings.get(address) == Some(&Meaning::Field(Field::Address, SUBSTRING_RANK))
             && !is_address_given
             && !self.address_matches_room(address, room)
         {
@@ -306,8 +303,7 @@ impl Assignment<'_> {
 
         let best = self.take_best(Field::Area, &areas);
         areas.retain(|own| {
-            Some(*own) != best
-                && texts(self.lines, own.1).any(|text| matches!(area(text), Area::Known { .. }))
+            Some(*own) != best && texts(self.lines, own.1).any(|text| area(text).centi().is_some())
         });
         let (annexes, others): (Vec<_>, Vec<_>) =
             areas.into_iter().partition(|(kind, _)| *kind == AreaKind::Annex);
@@ -330,13 +326,7 @@ impl Assignment<'_> {
 
     /// Whether the first two columns sum to the third in most rows.
     fn adds_up(&self, columns: [usize; 3]) -> bool {
-        let centi = |line: &Line, index| {
-            if let Area::Known { centi, .. } = area(&line.cell(index)?.text) {
-                Some(centi)
-            } else {
-                None
-            }
-        };
+        let centi = |line: &Line, index| area(&line.cell(index)?.text).centi();
         let rows = self.lines.iter().take(guess::SAMPLE).filter_map(|line| {
             let [first, second, whole] = columns.map(|index| centi(line, index));
             Some(first?.checked_add(second?)?.abs_diff(whole?) <= 2)
@@ -356,9 +346,7 @@ impl Assignment<'_> {
             let is_one_code = words.len() == 1
                 && words.iter().all(|text| text.bytes().all(|byte| byte.is_ascii_alphanumeric()));
             if has_known_use
-                || !(is_one_code
-                    || rank == super::headings::SUBSTRING_RANK
-                    || self.has_non_owners(index))
+                || !(is_one_code || rank == SUBSTRING_RANK || self.has_non_owners(index))
             {
                 found.push(((!has_known_use, rank), index));
             }

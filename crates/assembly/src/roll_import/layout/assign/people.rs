@@ -15,19 +15,16 @@ impl Assignment<'_> {
             share(self.lines, index, |text, _| identity::is_card(&identity::written(text))) >= 60
         };
         let is_owners = |who: Who| who <= Who::Unclear;
-        let headed = self.free(|own| {
-            matches!(own, Meaning::Person(Field::IdNumber, who) if is_owners(who)).then_some(())
-        });
+        let headed = self.free(|own| own.person(Field::IdNumber).filter(|who| is_owners(*who)));
         let has_numbers = |index: usize| {
             share(self.lines, index, |text, _| text.len() >= 15 && text.is_ascii()) > 0
         };
-        if headed.iter().any(|((), index)| has_numbers(*index)) {
+        if headed.iter().any(|(_, index)| has_numbers(*index)) {
             return;
         }
 
         // Columns without any meaning are guessed last.
-        let misnamed =
-            self.free(|own| (!matches!(own, Meaning::Person(Field::IdNumber, _))).then_some(own));
+        let misnamed = self.free(|own| own.person(Field::IdNumber).is_none().then_some(own));
         let found = misnamed
             .into_iter()
             .filter(|(own, _)| *own != Meaning::Unknown || !headed.is_empty())
@@ -37,7 +34,7 @@ impl Assignment<'_> {
             });
         let Some((who, index)) = found else { return };
 
-        for ((), other) in headed {
+        for (_, other) in headed {
             if share(self.lines, other, |text, _| phone::is_phone(text)) >= 60 {
                 self.set_meaning(other, Meaning::Person(Field::Phone, who));
             } else if share(self.lines, other, |text, _| text.is_ascii()) < 60 {
@@ -92,9 +89,7 @@ impl Assignment<'_> {
     }
 
     pub(super) fn choose_people(&mut self) {
-        let names = self.free(|meaning| {
-            if let Meaning::Person(Field::Name, who) = meaning { Some(who) } else { None }
-        });
+        let names = self.free(|meaning| meaning.person(Field::Name));
         let likely: Vec<(Who, usize)> =
             names.iter().copied().filter(|(who, _)| *who <= Who::Contact).collect();
         let best = self
@@ -154,9 +149,7 @@ impl Assignment<'_> {
     fn choose_details(&mut self, field: Field, owner: Who) {
         let mut certain = Vec::new();
         let mut possible = Vec::new();
-        for (who, index) in self.free(|own| {
-            if let Meaning::Person(own, who) = own { (own == field).then_some(who) } else { None }
-        }) {
+        for (who, index) in self.free(|meaning| meaning.person(field)) {
             let names = self
                 .meanings
                 .iter()
@@ -220,5 +213,5 @@ fn is_relation(text: &str) -> bool {
 
 /// A table may have only 共有人1 and 共有人2.
 fn first_co_owner(meaning: Meaning) -> Option<Who> {
-    if let Meaning::Person(Field::Name, who @ Who::CoOwner(_)) = meaning { Some(who) } else { None }
+    meaning.person(Field::Name).filter(|who| matches!(who, Who::CoOwner(_)))
 }
