@@ -197,10 +197,7 @@ fn describe_subject(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
             let [chairs, members] = known.group.each_ref().map(|names| listed(names));
             let place = or_gap(&known.place);
             let phone = or_gap(&known.phone);
-            let day = known.formed.map_or_else(
-                || GAP.into(),
-                |day| format!("{}年{}月{}日", day.year(), day.month(), day.day()),
-            );
+            let day = known.formed.map_or_else(|| GAP.into(), spoken);
             format!(
                 "业主大会筹备组已于{day}成立。组长：{chairs}；成员：{members}。联系地点：{place}；电话：{phone}。"
             )
@@ -292,7 +289,11 @@ fn describe_time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> Strin
         times.map_or_else(|| GAP.to_owned(), |(from, until)| format!("{from} 至 {until}"))
     };
 
+    let format_end = |at: Option<i64>| {
+        at.and_then(|at| format_end_time(calendar, at)).unwrap_or_else(|| GAP.into())
+    };
     let announced = course.announced();
+
     match kind {
         Kind::Meeting | Kind::VotingOpens | Kind::Reminder => {
             let from = if kind == Kind::Meeting {
@@ -304,13 +305,8 @@ fn describe_time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> Strin
         }
         Kind::Extension => format!(
             "原定 {} 截止，延长到 {}。",
-            announced
-                .and_then(|meeting| format_end_time(calendar, meeting.closes))
-                .unwrap_or_else(|| GAP.into()),
-            course
-                .extended()
-                .and_then(|extended| format_end_time(calendar, extended.until))
-                .unwrap_or_else(|| GAP.into()),
+            format_end(announced.map(|meeting| meeting.closes)),
+            format_end(course.extended().map(|extended| extended.until)),
         ),
         Kind::Roll | Kind::Candidates | Kind::Result => window.map_or_else(
             || format!("公示期：{GAP}。"),
@@ -324,10 +320,7 @@ fn describe_time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> Strin
             },
         ),
         Kind::Counting => {
-            let ends = course
-                .ends()
-                .and_then(|at| format_end_time(calendar, at))
-                .unwrap_or_else(|| GAP.into());
+            let ends = format_end(course.ends());
             // Counting starts when voting ends. If that is at midnight, staff must enter a later
             // time.
             let is_midnight =
@@ -364,8 +357,7 @@ fn describe_location(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
         ),
         Kind::CallForCandidates => {
             format!(
-                "可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。咨询电话：{}。过了报名时间的，公布候选人以前仍可补报。",
-                or_gap(&known.phone)
+                "可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。咨询电话：{phone}。过了报名时间的，公布候选人以前仍可补报。"
             )
         }
         _ if kind.is_about_voting() && known.is_paper_only => describe_paper_voting(known),

@@ -170,6 +170,10 @@ fn offer_unknown_owner(at: RowPosition) -> Offer {
     Offer::new("owner_unknown", OfferKind::OwnerUnknown, Decision::mark_owner_unknown(at).into())
 }
 
+fn offer_confirming(decision: Decision) -> Offer {
+    Offer::new("confirm", OfferKind::Confirm, vec![decision])
+}
+
 /// Offers both readings of a name. The ids say what they mean, so that an answer carries over to
 /// rows in which the other reading is the more likely one.
 fn offer_readings(at: RowPosition, row: &OpenRow) -> [Offer; 2] {
@@ -282,10 +286,8 @@ impl Preview {
         let at = wait.at;
         let row = self.open_row(wait.at)?;
         let confirmed = |kind| {
-            let offer = Offer {
-                names: list_names(row),
-                ..Offer::new("confirm", kind, vec![confirm(at, wait.code)])
-            };
+            let offer =
+                Offer { kind, names: list_names(row), ..offer_confirming(confirm(at, wait.code)) };
             self.may_confirm(at, wait.code).then_some(offer)
         };
 
@@ -293,26 +295,18 @@ impl Preview {
         match (wait.code, self.topic(wait)) {
             (_, Some(Topic::OddPlace)) => {
                 let room = &self.find_row(at)?.unit.room;
-                offers.push(Offer::new(
-                    "confirm",
-                    OfferKind::Confirm,
-                    vec![fix(at, Field::Room, room)],
-                ));
+                offers.push(offer_confirming(fix(at, Field::Room, room)));
             }
             (_, Some(Topic::OneNumber)) => {
-                offers.extend(row.owners.iter().enumerate().take(MAX_SHOWN).map(
-                    |(position, owner)| {
-                        let numbers = (0..row.owners.len()).map(|own| {
-                            row.doubts.lone_number.as_deref().filter(|_| own == position)
-                        });
-                        let offer = Offer::new(
-                            format!("number_of:{position}"),
-                            OfferKind::NumberOf,
-                            set_numbers(at, numbers),
-                        );
-                        Offer { names: vec![owner.name.clone()], position: Some(position), ..offer }
-                    },
-                ));
+                for (position, owner) in row.owners.iter().enumerate().take(MAX_SHOWN) {
+                    let number = row.doubts.lone_number.as_deref();
+                    let numbers =
+                        (0..row.owners.len()).map(|own| number.filter(|_| own == position));
+                    let id = format!("number_of:{position}");
+                    let offer = Offer::new(id, OfferKind::NumberOf, set_numbers(at, numbers));
+                    let names = vec![owner.name.clone()];
+                    offers.push(Offer { names, position: Some(position), ..offer });
+                }
                 offers.push(offer_no_number(at));
             }
             (_, Some(Topic::NameComma | Topic::NameLines)) => {
@@ -349,14 +343,11 @@ impl Preview {
                 } else {
                     &["未售", "未交付", "已售"]
                 };
-                offers.extend(words.iter().enumerate().map(|(position, word)| Offer {
-                    word: Some(*word),
-                    ..Offer::new(
-                        format!("word:{position}"),
-                        OfferKind::Word,
-                        vec![fix(at, column, *word)],
-                    )
-                }));
+                for (position, word) in words.iter().enumerate() {
+                    let decisions = vec![fix(at, column, *word)];
+                    let offer = Offer::new(format!("word:{position}"), OfferKind::Word, decisions);
+                    offers.push(Offer { word: Some(*word), ..offer });
+                }
             }
             _ => offers.extend(confirmed(OfferKind::Confirm)),
         }
@@ -383,11 +374,7 @@ impl Preview {
                 },
             }];
 
-            let still_true = Offer::new(
-                "confirm",
-                OfferKind::Confirm,
-                vec![confirm(at, RowCode::OwnerPlaceholder)],
-            );
+            let still_true = offer_confirming(confirm(at, RowCode::OwnerPlaceholder));
             offers.push(Offer { names: list_names(self.open_row(at)?), ..still_true });
             offers.extend(others.is_empty().then(|| offer_leaving_out(at)));
             Some(Question {

@@ -133,11 +133,7 @@ fn proposal_key(part: Part) -> Key {
         Part::Character(character) => stroke_table().get(&character).copied(),
     };
     match strokes {
-        Some(Strokes { count, sequence: Some(sequence) }) => Key {
-            number: count,
-            kinds: sequence.chars().map(stroke_kind).collect(),
-            forms: sequence.chars().map(stroke_form).collect(),
-        },
+        Some(Strokes { count, sequence: Some(sequence) }) => Key::of_strokes(count, sequence),
         Some(Strokes { count, sequence: None }) => {
             Key { number: count, kinds: vec![u8::MAX], forms: Vec::new() }
         }
@@ -147,12 +143,7 @@ fn proposal_key(part: Part) -> Key {
 
 /// Sorts `names`, whose parts before `depth` are equal.
 fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
-    let in_doubt = |doubt| {
-        let mut members: Vec<usize> = names.iter().map(|(index, _)| *index).collect();
-        members.sort_unstable();
-        let doubt = (members.len() > 1).then_some(doubt);
-        Group { members, doubt }
-    };
+    let in_doubt = |doubt| group(names, doubt);
 
     let deeper = depth.saturating_add(1);
     let (Some((_, first)), true) = (names.first(), names.len() > 1) else {
@@ -201,21 +192,12 @@ fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<
         return split(names, depth.saturating_add(1), groups);
     }
 
-    let group = |names: &[(usize, Vec<Part>)], doubt| {
-        let mut members: Vec<usize> = names.iter().map(|(index, _)| *index).collect();
-        members.sort_unstable();
-        Group { members, doubt: Some(doubt) }
-    };
     for ((index, parts), character) in names.iter().zip(&characters) {
         let Some(sequence) = stroke_table().get(character).and_then(|strokes| strokes.sequence)
         else {
             return groups.push(group(names, Doubt::UnknownSequence(*character)));
         };
-        let key = Key {
-            number: 0,
-            kinds: sequence.chars().map(stroke_kind).collect(),
-            forms: sequence.chars().map(stroke_form).collect(),
-        };
+        let key = Key::of_strokes(0, sequence);
         by_key.entry(key).or_default().push((*index, parts.clone()));
     }
 
@@ -237,6 +219,21 @@ struct Key {
     number: usize,
     kinds: Vec<u8>,
     forms: Vec<u8>,
+}
+
+impl Key {
+    fn of_strokes(number: usize, sequence: &str) -> Self {
+        let kinds = sequence.chars().map(stroke_kind).collect();
+        Self { number, kinds, forms: sequence.chars().map(stroke_form).collect() }
+    }
+}
+
+/// The names that cannot be told apart. A single name is never in doubt.
+fn group(names: &[(usize, Vec<Part>)], doubt: Doubt) -> Group {
+    let mut members: Vec<usize> = names.iter().map(|(index, _)| *index).collect();
+    members.sort_unstable();
+    let doubt = (members.len() > 1).then_some(doubt);
+    Group { members, doubt }
 }
 
 /// Ranks a stroke by type: horizontal, vertical, left-falling, dot, turning (横竖撇点折).
