@@ -33,7 +33,6 @@ pub use refusal::CourseRefusal;
 use serde::{Deserialize, Serialize};
 pub use timetable::PeriodDates;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::rules::RuleSet;
 
 /// A published document and the time of its publication, UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,6 +71,8 @@ pub struct VotingExtension {
 /// A legal period of the rule set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum LegalPeriod {
     /// `roll_publish_days`: 名册公示期.
     Roll,
@@ -175,17 +176,6 @@ impl Course {
             cancelled: None,
             began: BTreeMap::new(),
         }
-    }
-
-    /// Performs `act` and returns the next state. `evidence` has the posting records and a reason
-    /// for each waived period. The act's own reason can waive at most one.
-    pub fn apply(
-        &self,
-        act: &Act,
-        evidence: &PeriodEvidence,
-        rules: &RuleSet,
-    ) -> Result<Self, CourseRefusal> {
-        guard::step(self, act, evidence, rules)
     }
 
     /// The state.
