@@ -5,6 +5,7 @@ use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
 use crate::ids::PollId;
+use crate::voting::InPoll;
 use crate::{Connection, Result, insert_many, table};
 
 table! {
@@ -32,6 +33,10 @@ table! {
     }
 }
 
+fn in_poll(poll: &PollId) -> InPoll<'_, ballots::table, ballots::poll_id> {
+    ballots::table.filter(ballots::poll_id.eq(poll))
+}
+
 pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {
     insert_many!(conn, ballots::table, ballots);
     Ok(())
@@ -39,7 +44,7 @@ pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {
 
 /// Leaf index of the ballot with this digest.
 pub fn index_by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<i64>> {
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq(digest));
+    let rows = in_poll(poll).filter(ballots::digest.eq(digest));
     rows.select(ballots::idx).first_optional(conn)
 }
 
@@ -54,9 +59,7 @@ pub fn digests_with_prefix(
     // order.
     let first = format!("{prefix:0<64}");
     let last = format!("{prefix:f<64}");
-    let rows = ballots::table
-        .filter(ballots::poll_id.eq(poll))
-        .filter(ballots::digest.between(first, last));
+    let rows = in_poll(poll).filter(ballots::digest.between(first, last));
     rows.order(ballots::digest).select(ballots::digest).load(conn)
 }
 
@@ -67,8 +70,7 @@ pub fn last_digest(
     poll: &PollId,
     credential: &str,
 ) -> Result<Option<String>> {
-    let rows =
-        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
+    let rows = in_poll(poll).filter(ballots::credential.eq(credential));
     rows.order(ballots::idx.desc()).select(ballots::digest).first_optional(conn)
 }
 
@@ -81,8 +83,7 @@ pub fn indexes_by_digests(
     if digests.is_empty() {
         return Ok(Vec::new());
     }
-    let rows =
-        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq_any(digests));
+    let rows = in_poll(poll).filter(ballots::digest.eq_any(digests));
     rows.select((ballots::digest, ballots::idx)).load(conn)
 }
 
@@ -109,8 +110,7 @@ pub fn last_valid_index(
     poll: &PollId,
     credential: &str,
 ) -> Result<Option<i64>> {
-    let rows =
-        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
+    let rows = in_poll(poll).filter(ballots::credential.eq(credential));
     let rows = rows.filter(ballots::void_idx.is_null()).order(ballots::idx.desc());
     rows.select(ballots::idx).first_optional(conn)
 }
@@ -127,7 +127,7 @@ pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(PollId,
 /// Records that the voters of these ballots were notified. Returns the credentials of the newly
 /// marked ballots.
 pub fn mark_notified(conn: &mut Connection, poll: &PollId, leaves: &[i64]) -> Result<Vec<String>> {
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.eq_any(leaves));
+    let rows = in_poll(poll).filter(ballots::idx.eq_any(leaves));
     let update =
         diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
     update.returning(ballots::credential).load(conn)
@@ -150,11 +150,7 @@ pub struct CastMethod {
 
 /// How each ballot of a poll was cast, in log order.
 pub fn cast_methods(conn: &mut Connection, poll: &PollId) -> Result<Vec<CastMethod>> {
-    ballots::table
-        .filter(ballots::poll_id.eq(poll))
-        .order(ballots::idx)
-        .select(CastMethod::as_select())
-        .load(conn)
+    in_poll(poll).order(ballots::idx).select(CastMethod::as_select()).load(conn)
 }
 
 /// How each ballot of one voter was cast.
@@ -163,8 +159,7 @@ pub fn list_cast_methods_by_credential(
     poll: &PollId,
     credential: &str,
 ) -> Result<Vec<CastMethod>> {
-    ballots::table
-        .filter(ballots::poll_id.eq(poll))
+    in_poll(poll)
         .filter(ballots::credential.eq(credential))
         .select(CastMethod::as_select())
         .load(conn)
@@ -177,14 +172,13 @@ pub fn page(
     after: i64,
     limit: i64,
 ) -> Result<Vec<(i64, String)>> {
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.gt(after));
+    let rows = in_poll(poll).filter(ballots::idx.gt(after));
     rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)
 }
 
 /// Returns the credential and the leaf index of each voided ballot.
 pub fn list_voided(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, i64)>> {
-    let rows =
-        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::void_idx.is_not_null());
+    let rows = in_poll(poll).filter(ballots::void_idx.is_not_null());
     rows.select((ballots::credential, ballots::idx)).load(conn)
 }
 
@@ -194,8 +188,7 @@ pub fn list_void_indexes(
     poll: &PollId,
     credential: &str,
 ) -> Result<Vec<i64>> {
-    let rows =
-        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
+    let rows = in_poll(poll).filter(ballots::credential.eq(credential));
     let indexes: Vec<Option<i64>> =
         rows.order(ballots::idx).select(ballots::void_idx).load(conn)?;
     Ok(indexes.into_iter().flatten().collect())

@@ -44,3 +44,6 @@ pub mod unreached;
 pub mod visit;
 pub mod voter;
 pub mod voter_request;
+
+/// The rows of table `T` whose column `C` holds one poll's id.
+type InPoll<'p, T, C> = diesel::dsl::Filter<T, diesel::dsl::Eq<C, &'p crate::ids::PollId>>;

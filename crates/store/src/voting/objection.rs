@@ -6,6 +6,7 @@ use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
 use crate::ids::{ObjectionId, PollId};
+use crate::voting::InPoll;
 use crate::voting::poll::poll_counters;
 use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
@@ -106,6 +107,10 @@ impl Objection {
     }
 }
 
+fn in_poll(poll: &PollId) -> InPoll<'_, objections::table, objections::poll_id> {
+    objections::table.filter(objections::poll_id.eq(poll))
+}
+
 /// Reserves the next objection number. Locks the poll until the transaction ends.
 pub fn reserve_next_number(conn: &mut Connection, poll: &PollId) -> Result<Option<i64>> {
     let update = diesel::update(poll_counters::table.find(poll))
@@ -124,9 +129,7 @@ pub fn by_id(conn: &mut Connection, id: &ObjectionId) -> Result<Option<Objection
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Objection>> {
-    let row = objections::table
-        .filter(objections::poll_id.eq(poll))
-        .filter(objections::number.eq(number));
+    let row = in_poll(poll).filter(objections::number.eq(number));
     row.first_optional(conn)
 }
 
@@ -139,11 +142,8 @@ pub fn page(
     after: i64,
     limit: i64,
 ) -> Result<Vec<Objection>> {
-    let rows = objections::table
-        .filter(objections::poll_id.eq(poll))
-        .filter(objections::number.gt(after))
-        .order(objections::number)
-        .limit(limit);
+    let rows =
+        in_poll(poll).filter(objections::number.gt(after)).order(objections::number).limit(limit);
     match answered {
         None => rows.load(conn),
         Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn),
@@ -153,9 +153,7 @@ pub fn page(
 
 /// Lists the objections that were upheld in full or in part, oldest first.
 pub fn list_upheld(conn: &mut Connection, poll: &PollId) -> Result<Vec<Objection>> {
-    let rows = objections::table
-        .filter(objections::poll_id.eq(poll))
-        .filter(objections::decision.eq_any(upholding_decisions()));
+    let rows = in_poll(poll).filter(objections::decision.eq_any(upholding_decisions()));
     let mut rows = rows.load(conn)?;
 
     // With `ORDER BY`, SQLite would choose the index of numbers and read every objection.
@@ -227,9 +225,7 @@ pub fn count_unanswered(
     topics: &[ObjectionTopic],
 ) -> Result<i64> {
     let topic_names: Vec<&str> = topics.iter().map(|topic| topic.as_str()).collect();
-    let rows = objections::table
-        .filter(objections::poll_id.eq(poll))
-        .filter(objections::answered_at.is_null());
+    let rows = in_poll(poll).filter(objections::answered_at.is_null());
     rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)
 }
 
@@ -241,9 +237,7 @@ pub fn newest_unanswered(
     masked_name: &str,
     limit: i64,
 ) -> Result<Vec<Objection>> {
-    let rows = objections::table
-        .filter(objections::poll_id.eq(poll))
-        .filter(objections::answered_at.is_null());
+    let rows = in_poll(poll).filter(objections::answered_at.is_null());
     let rows =
         rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
     rows.order(objections::number.desc()).limit(limit).load(conn)

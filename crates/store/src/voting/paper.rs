@@ -3,6 +3,7 @@
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::ids::{AccountId, PaperId, PollId};
+use crate::voting::InPoll;
 use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
@@ -132,6 +133,10 @@ table! {
     }
 }
 
+fn in_poll(poll: &PollId) -> InPoll<'_, papers::table, papers::poll_id> {
+    papers::table.filter(papers::poll_id.eq(poll))
+}
+
 /// Inserts a paper that is not issued yet.
 pub fn add(conn: &mut Connection, paper: &Paper) -> Result<()> {
     diesel::insert_into(papers::table).values(paper).run(conn)
@@ -139,38 +144,30 @@ pub fn add(conn: &mut Connection, paper: &Paper) -> Result<()> {
 
 /// All papers of a poll, in the order in which they were printed.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Paper>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).order(papers::id);
+    let rows = in_poll(poll).order(papers::id);
     rows.load(conn)
 }
 
 /// Returns up to `limit` paper ballots of a poll with an id greater than `after`.
 pub fn page(conn: &mut Connection, poll: &PollId, after: &str, limit: i64) -> Result<Vec<Paper>> {
-    let rows = papers::table
-        .filter(papers::poll_id.eq(poll))
-        .filter(papers::id.gt(after))
-        .order(papers::id)
-        .limit(limit);
+    let rows = in_poll(poll).filter(papers::id.gt(after)).order(papers::id).limit(limit);
     rows.load(conn)
 }
 
 /// Number of a poll's papers.
 pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    papers::table.filter(papers::poll_id.eq(poll)).count().get_result(conn)
+    in_poll(poll).count().get_result(conn)
 }
 
 /// Returns up to `limit` paper ballots that are not issued yet, in print order.
 pub fn list_unused_papers(conn: &mut Connection, poll: &PollId, limit: i64) -> Result<Vec<Paper>> {
-    let rows = papers::table
-        .filter(papers::poll_id.eq(poll))
-        .filter(papers::number.is_null())
-        .order(papers::id)
-        .limit(limit);
+    let rows = in_poll(poll).filter(papers::number.is_null()).order(papers::id).limit(limit);
     rows.load(conn)
 }
 
 /// Returns all paper ballots of a voter, oldest first.
 pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Vec<Paper>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq(number));
+    let rows = in_poll(poll).filter(papers::number.eq(number));
     rows.order((papers::issued_at, papers::id)).load(conn)
 }
 
@@ -183,8 +180,7 @@ pub fn list_hand_overs(
     if numbers.is_empty() {
         return Ok(Vec::new());
     }
-    let rows =
-        papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq_any(numbers));
+    let rows = in_poll(poll).filter(papers::number.eq_any(numbers));
     let rows: Vec<(Option<i64>, Option<Timestamp>)> =
         rows.select((papers::number, papers::handed_at)).load(conn)?;
     Ok(rows.into_iter().filter_map(|(number, handed_at)| number.zip(handed_at)).collect())
@@ -195,7 +191,7 @@ pub fn by_id(conn: &mut Connection, id: &PaperId) -> Result<Option<Paper>> {
 }
 
 pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Paper>> {
-    let row = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::digest.eq(digest));
+    let row = in_poll(poll).filter(papers::digest.eq(digest));
     row.first_optional(conn)
 }
 
@@ -235,7 +231,7 @@ pub fn mark_returned(conn: &mut Connection, id: &PaperId, change: &PaperReturn) 
 
 /// Lists the papers that were returned but do not count, by voter.
 pub fn list_uncounted(conn: &mut Connection, poll: &PollId) -> Result<Vec<Paper>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::because.is_not_null());
+    let rows = in_poll(poll).filter(papers::because.is_not_null());
     rows.order((papers::number, papers::id)).load(conn)
 }
 
@@ -259,15 +255,14 @@ pub fn list_issued_in_range(
     from: i64,
     to: i64,
 ) -> Result<Vec<(i64, bool, Option<PaperStatus>)>> {
-    let rows =
-        papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.between(from, to));
+    let rows = in_poll(poll).filter(papers::number.between(from, to));
     let columns = (papers::number.assume_not_null(), papers::handed_at.is_not_null(), papers::fate);
     rows.order(papers::issued_at).select(columns).load(conn)
 }
 
 /// Counts the papers that were issued and have not been returned.
 pub fn count_outstanding(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.is_not_null());
+    let rows = in_poll(poll).filter(papers::number.is_not_null());
     rows.filter(papers::returned_at.is_null()).count().get_result(conn)
 }
 
@@ -278,8 +273,7 @@ pub fn count_outstanding_from(
     account: &AccountId,
 ) -> Result<i64> {
     let only_issued = papers::handed_by.is_null().and(papers::issued_by.eq(account));
-    let rows = papers::table
-        .filter(papers::poll_id.eq(poll))
+    let rows = in_poll(poll)
         .filter(papers::returned_at.is_null())
         .filter(papers::handed_by.eq(account).or(only_issued));
     rows.count().get_result(conn)

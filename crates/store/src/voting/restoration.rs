@@ -6,6 +6,7 @@ use crate::accounts::audit::audit_entries;
 use crate::base::prelude::*;
 use crate::base::{clock, identity};
 use crate::ids::PollId;
+use crate::voting::InPoll;
 use crate::voting::log::{self, logs};
 use crate::voting::timer::{TimerAction, poll_timers};
 use crate::{Connection, Result, TimeDelta, Timestamp, table};
@@ -59,6 +60,10 @@ diesel::table! {
         cleared_at -> Nullable<BigInt>,
         kept_until -> Nullable<BigInt>,
     }
+}
+
+fn in_poll(poll: &PollId) -> InPoll<'_, restored_logs::table, restored_logs::poll_id> {
+    restored_logs::table.filter(restored_logs::poll_id.eq(poll))
 }
 
 /// Marks the database as restored. Some logs may have had more entries than the backup contains.
@@ -194,9 +199,7 @@ pub fn mark_all_cleared(conn: &mut Connection, now: Timestamp) -> Result<()> {
 
 /// Whether a poll's log waits for its latest checkpoint.
 pub fn awaits_checkpoint(conn: &mut Connection, poll: &PollId) -> Result<bool> {
-    let rows = restored_logs::table
-        .filter(restored_logs::poll_id.eq(poll))
-        .filter(restored_logs::confirmed_at.is_null());
+    let rows = in_poll(poll).filter(restored_logs::confirmed_at.is_null());
     Ok(rows.count().get_result::<i64>(conn)? > 0)
 }
 
@@ -210,17 +213,13 @@ pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<PollId>> {
 
 /// Every restoration of a poll's log, oldest first.
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RestoredLog>> {
-    let rows = restored_logs::table
-        .filter(restored_logs::poll_id.eq(poll))
-        .order(restored_logs::restoration_id);
+    let rows = in_poll(poll).order(restored_logs::restoration_id);
     rows.load(conn)
 }
 
 /// Marks a poll's restored log as confirmed, so that it no longer waits for a checkpoint.
 pub fn confirm(conn: &mut Connection, poll: &PollId, now: Timestamp) -> Result<()> {
-    let rows = restored_logs::table
-        .filter(restored_logs::poll_id.eq(poll))
-        .filter(restored_logs::confirmed_at.is_null());
+    let rows = in_poll(poll).filter(restored_logs::confirmed_at.is_null());
     diesel::update(rows).set(restored_logs::confirmed_at.eq(now)).run(conn)
 }
 
@@ -232,9 +231,7 @@ pub fn record_signed_size(
     size: i64,
     root: Option<&str>,
 ) -> Result<()> {
-    let rows = restored_logs::table
-        .filter(restored_logs::poll_id.eq(poll))
-        .filter(restored_logs::confirmed_at.is_null());
+    let rows = in_poll(poll).filter(restored_logs::confirmed_at.is_null());
     let rows = rows.filter(restored_logs::kept.lt(size));
     diesel::update(rows.filter(restored_logs::signed_size.lt(size)))
         .set(restored_logs::signed_size.eq(size))

@@ -2,6 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::ids::{AccountId, MessageId, PollId, SlipId};
+use crate::voting::InPoll;
 use crate::{
     Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
 };
@@ -69,6 +70,10 @@ diesel::table! {
     }
 }
 
+fn in_poll(poll: &PollId) -> InPoll<'_, slips::table, slips::poll_id> {
+    slips::table.filter(slips::poll_id.eq(poll))
+}
+
 pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
     insert_many!(conn, slips::table, slips);
     Ok(())
@@ -76,10 +81,7 @@ pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
 
 /// Returns the valid slips of a poll, ordered by voter number.
 pub fn list_valid(conn: &mut Connection, poll: &PollId) -> Result<Vec<Slip>> {
-    let rows = slips::table
-        .filter(slips::poll_id.eq(poll))
-        .filter(slips::void_at.is_null())
-        .order(slips::number);
+    let rows = in_poll(poll).filter(slips::void_at.is_null()).order(slips::number);
     rows.load(conn)
 }
 
@@ -90,22 +92,19 @@ pub fn list_valid_in_range(
     from: i64,
     to: i64,
 ) -> Result<Vec<ValidSlip>> {
-    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null());
+    let rows = in_poll(poll).filter(slips::void_at.is_null());
     let rows = rows.filter(slips::number.ge(from)).filter(slips::number.le(to));
     rows.select(ValidSlip::as_select()).load(conn)
 }
 
 /// All slips of a voter, oldest first.
 pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Vec<Slip>> {
-    let rows = slips::table
-        .filter(slips::poll_id.eq(poll))
-        .filter(slips::number.eq(number))
-        .order(slips::id);
+    let rows = in_poll(poll).filter(slips::number.eq(number)).order(slips::id);
     rows.load(conn)
 }
 
 pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Slip>> {
-    let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::digest.eq(digest));
+    let row = in_poll(poll).filter(slips::digest.eq(digest));
     row.first_optional(conn)
 }
 
@@ -121,7 +120,7 @@ pub fn list_sent_by_sms(
     conn: &mut Connection,
     poll: &PollId,
 ) -> Result<Vec<(SlipId, Option<MessageId>)>> {
-    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::sent.is_not_null());
+    let rows = in_poll(poll).filter(slips::sent.is_not_null());
     rows.select((slips::id, slips::message)).load(conn)
 }
 
@@ -132,10 +131,7 @@ pub fn set_message_id(
     number: i64,
     message: &MessageId,
 ) -> Result<()> {
-    let row = slips::table
-        .filter(slips::poll_id.eq(poll))
-        .filter(slips::number.eq(number))
-        .filter(slips::void_at.is_null());
+    let row = in_poll(poll).filter(slips::number.eq(number)).filter(slips::void_at.is_null());
     diesel::update(row).set(slips::message.eq(message)).run(conn)
 }
 
@@ -148,10 +144,7 @@ pub fn void(
     reason: VoidReason,
     now: Timestamp,
 ) -> Result<Option<Slip>> {
-    let row = slips::table
-        .filter(slips::poll_id.eq(poll))
-        .filter(slips::number.eq(number))
-        .filter(slips::void_at.is_null());
+    let row = in_poll(poll).filter(slips::number.eq(number)).filter(slips::void_at.is_null());
     let change = (slips::void_by.eq(account), slips::void_at.eq(now), slips::because.eq(reason));
     let update = diesel::update(row).set(change).returning(slips::all_columns);
     update.get_optional(conn)
@@ -197,17 +190,11 @@ pub fn list_in_range(
     from: i64,
     to: i64,
 ) -> Result<Vec<Slip>> {
-    let rows = slips::table
-        .filter(slips::poll_id.eq(poll))
-        .filter(slips::number.ge(from))
-        .filter(slips::number.le(to));
+    let rows = in_poll(poll).filter(slips::number.ge(from)).filter(slips::number.le(to));
     rows.load(conn)
 }
 
 /// The valid and void slips of the voters with these numbers, in no order.
 pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Slip>> {
-    load_in_batches(numbers, |numbers| {
-        let rows = slips::table.filter(slips::poll_id.eq(poll));
-        load_where_in!(conn, rows, slips::number, numbers)
-    })
+    load_in_batches(numbers, |numbers| load_where_in!(conn, in_poll(poll), slips::number, numbers))
 }

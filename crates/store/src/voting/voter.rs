@@ -9,6 +9,7 @@ use yepiao_election::roll::UnitAddress;
 use crate::StoreError;
 use crate::base::prelude::*;
 use crate::ids::{AccountId, Entity, PollId, RollId, VoterId};
+use crate::voting::InPoll;
 use crate::voting::slip::slips;
 use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in, table};
 
@@ -101,6 +102,10 @@ pub struct VoterAddresses {
     pub other_units: String,
 }
 
+fn in_poll(poll: &PollId) -> InPoll<'_, poll_voters::table, poll_voters::poll_id> {
+    poll_voters::table.filter(poll_voters::poll_id.eq(poll))
+}
+
 /// Creates the voter list of a poll. Returns `StoreError::Duplicate` if the poll already has one.
 pub fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
     diesel::insert_into(voter_lists::table).values(list).run(conn)
@@ -147,10 +152,7 @@ pub fn find_abandoned_list(conn: &mut Connection, since: Timestamp) -> Result<Op
 /// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left,
 /// deletes the list.
 pub fn delete_abandoned_batch(conn: &mut Connection, poll: &PollId, limit: i64) -> Result<()> {
-    let rows = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .order(poll_voters::number)
-        .limit(limit);
+    let rows = in_poll(poll).order(poll_voters::number).limit(limit);
     let numbers: Vec<i64> = rows.select(poll_voters::number).load(conn)?;
     let Some(last) = numbers.last() else {
         diesel::delete(voter_lists::table.find(poll).filter(voter_lists::complete.eq(false)))
@@ -160,9 +162,7 @@ pub fn delete_abandoned_batch(conn: &mut Connection, poll: &PollId, limit: i64) 
 
     diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last)))
         .run(conn)?;
-    let voters = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::number.le(last));
+    let voters = in_poll(poll).filter(poll_voters::number.le(last));
     diesel::delete(voters).run(conn)
 }
 
@@ -173,7 +173,7 @@ pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
 
 /// All voters of a poll, in the order of the roll.
 pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Voter>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number);
+    let rows = in_poll(poll).order(poll_voters::number);
     rows.load(conn)
 }
 
@@ -183,24 +183,18 @@ pub fn list_by_stairwell(
     building: &str,
     stair: &str,
 ) -> Result<Vec<Voter>> {
-    let rows = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::building.eq(building));
+    let rows = in_poll(poll).filter(poll_voters::building.eq(building));
     rows.filter(poll_voters::stair.eq(stair)).load(conn)
 }
 
 /// Like [`list_addresses`], for the voters with several flats.
 pub fn list_shared_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    let rows = rows.filter(poll_voters::other_units.ne("[]"));
+    let rows = in_poll(poll).filter(poll_voters::other_units.ne("[]"));
     rows.select(VoterAddresses::as_select()).load(conn)
 }
 
 pub fn list_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
-    poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .select(VoterAddresses::as_select())
-        .load(conn)
+    in_poll(poll).select(VoterAddresses::as_select()).load(conn)
 }
 
 /// Public credential and area of every voter, without the other columns, which are much larger.
@@ -208,23 +202,18 @@ pub fn credentials_and_areas(
     conn: &mut Connection,
     poll: &PollId,
 ) -> Result<Vec<(Option<String>, i64)>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    rows.select((poll_voters::point, poll_voters::area)).load(conn)
+    in_poll(poll).select((poll_voters::point, poll_voters::area)).load(conn)
 }
 
 /// Returns the public credential and the voter number of every voter who has a credential.
 pub fn credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, i64)>> {
-    let rows = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::point.is_not_null());
+    let rows = in_poll(poll).filter(poll_voters::point.is_not_null());
     rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)
 }
 
 /// The area (0.01 m²) of the voter with this public credential.
 pub fn area(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Option<i64>> {
-    let rows = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::point.eq(credential));
+    let rows = in_poll(poll).filter(poll_voters::point.eq(credential));
     rows.select(poll_voters::area).first_optional(conn)
 }
 
@@ -235,9 +224,7 @@ pub fn summaries(
     after: i64,
     limit: i64,
 ) -> Result<Vec<VoterSummary>> {
-    let rows = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::number.gt(after));
+    let rows = in_poll(poll).filter(poll_voters::number.gt(after));
     rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)
 }
 
@@ -250,8 +237,7 @@ pub fn summaries_in(
     after: i64,
     limit: i64,
 ) -> Result<Vec<VoterSummary>> {
-    let rows = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
+    let rows = in_poll(poll)
         .filter(poll_voters::building.eq_any(buildings))
         .filter(poll_voters::number.gt(after))
         .order(poll_voters::number)
@@ -264,9 +250,7 @@ pub fn summaries_in(
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Voter>> {
-    let row = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::number.eq(number));
+    let row = in_poll(poll).filter(poll_voters::number.eq(number));
     row.first_optional(conn)
 }
 
@@ -282,21 +266,19 @@ pub fn by_credentials(
     poll: &PollId,
     credentials: &[String],
 ) -> Result<Vec<Voter>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    load_where_in!(conn, rows, poll_voters::point, credentials)
+    load_where_in!(conn, in_poll(poll), poll_voters::point, credentials)
 }
 
 /// Returns the number of all voters and the number of voters without a credential.
 pub fn count(conn: &mut Connection, poll: &PollId) -> Result<(i64, i64)> {
-    let all = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    let all = in_poll(poll);
     let missing = all.filter(poll_voters::point.is_null()).count().get_result(conn)?;
     Ok((all.count().get_result(conn)?, missing))
 }
 
 /// Deletes all public credentials of a poll. Called before new ones are imported.
 pub fn clear_credentials(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    diesel::update(rows).set(poll_voters::point.eq(None::<String>)).run(conn)
+    diesel::update(in_poll(poll)).set(poll_voters::point.eq(None::<String>)).run(conn)
 }
 
 /// Sets a voter's public credential. Returns whether the voter exists.
@@ -312,7 +294,7 @@ pub fn set_credential(
 
 /// Deletes the private credentials and phone numbers of a poll.
 pub fn erase_secrets(conn: &mut Connection, poll: &PollId) -> Result<()> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    let rows = in_poll(poll);
     let change =
         (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
     diesel::update(rows).set(change).run(conn)
@@ -324,9 +306,7 @@ pub fn set_masked_name(
     number: i64,
     name: &str,
 ) -> Result<()> {
-    let row = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::number.eq(number));
+    let row = in_poll(poll).filter(poll_voters::number.eq(number));
     diesel::update(row).set(poll_voters::masked_name.eq(name)).run(conn)
 }
 
@@ -336,8 +316,7 @@ pub fn find_number(
     poll: &PollId,
     unit: &UnitAddress,
 ) -> Result<Option<i64>> {
-    let row = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
+    let row = in_poll(poll)
         .filter(poll_voters::building.eq(&unit.building))
         .filter(poll_voters::stair.eq(&unit.stair))
         .filter(poll_voters::room.eq(&unit.room));
@@ -360,8 +339,7 @@ pub fn find_numbers(
         let distinct = |part: fn(&UnitAddress) -> String| {
             Vec::from_iter(units.iter().map(part).collect::<BTreeSet<String>>())
         };
-        let rows: Vec<(String, String, String, i64)> = poll_voters::table
-            .filter(poll_voters::poll_id.eq(poll))
+        let rows: Vec<(String, String, String, i64)> = in_poll(poll)
             .filter(poll_voters::building.eq_any(distinct(|unit| unit.building.clone())))
             .filter(poll_voters::stair.eq_any(distinct(|unit| unit.stair.clone())))
             .filter(poll_voters::room.eq_any(distinct(|unit| unit.room.clone())))
