@@ -87,6 +87,12 @@ table! {
 }
 
 impl Participation {
+    /// The row of a voter who has not taken part yet.
+    pub fn new(poll: &PollId, credential: &str) -> Self {
+        let credential = credential.to_owned();
+        Self { poll_id: poll.clone(), credential, ballots: 0, ballot_idx: None, paper_idx: None }
+    }
+
     /// Whether the voter has a ballot that is not void, electronic or on paper.
     pub const fn took_part(&self) -> bool {
         self.ballots > 0 || self.paper_idx.is_some()

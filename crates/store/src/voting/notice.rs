@@ -162,11 +162,7 @@ pub fn is_frozen_in_other_poll(
         .select(polls::id);
     let rows =
         notices::table.filter(notices::poll_id.eq_any(other_polls)).filter(notices::kind.eq(kind));
-    Ok(rows
-        .filter(notices::digest.is_not_null())
-        .select(notices::id)
-        .first_optional::<String>(conn)?
-        .is_some())
+    diesel::select(diesel::dsl::exists(rows.filter(notices::digest.is_not_null()))).get_result(conn)
 }
 
 /// A poll's newest notice.
@@ -181,13 +177,15 @@ pub fn corrections(conn: &mut Connection, digest: &str) -> Result<Vec<String>> {
     rows.filter(notices::digest.is_not_null()).select(notices::digest.assume_not_null()).load(conn)
 }
 
+#[diesel::dsl::auto_type]
+fn unchanged_draft<'n>(id: &'n NoticeId, version: i64) -> _ {
+    notices::table.find(id).filter(notices::version.eq(version)).filter(notices::digest.is_null())
+}
+
 /// Updates a draft's text and locations, unless it was changed since `notice.version`. Returns
 /// whether it was updated.
 pub fn update(conn: &mut Connection, notice: &Notice) -> Result<bool> {
-    let row = notices::table
-        .find(&notice.id)
-        .filter(notices::version.eq(notice.version))
-        .filter(notices::digest.is_null());
+    let row = unchanged_draft(&notice.id, notice.version);
     let change = (
         notices::text.eq(&notice.text),
         notices::places.eq(&notice.places),
@@ -214,10 +212,7 @@ pub fn freeze(
     at: Timestamp,
     account: &AccountId,
 ) -> Result<bool> {
-    let row = notices::table
-        .find(&notice.id)
-        .filter(notices::version.eq(notice.version))
-        .filter(notices::digest.is_null());
+    let row = unchanged_draft(&notice.id, notice.version);
     let change = (
         notices::text.eq(&notice.text),
         notices::meaning.eq(&notice.meaning),
@@ -232,10 +227,7 @@ pub fn freeze(
 
 /// Deletes a draft, unless it was changed since `version`. Returns whether it was deleted.
 pub fn discard(conn: &mut Connection, id: &NoticeId, version: i64) -> Result<bool> {
-    let row = notices::table
-        .find(id)
-        .filter(notices::version.eq(version))
-        .filter(notices::digest.is_null());
+    let row = unchanged_draft(id, version);
     Ok(diesel::delete(row).execute(conn)? == 1)
 }
 

@@ -112,11 +112,8 @@ pub fn has_active_poll_with_same_title(conn: &mut Connection, poll: &Poll) -> Re
         .filter(polls::community_id.eq(&poll.community_id))
         .filter(polls::id.ne(&poll.id));
     let rows = rows.filter(polls::title.eq(&poll.title)).filter(polls::public_since.is_not_null());
-    Ok(rows
-        .filter(polls::state.ne_all([Phase::Final, Phase::Filed, Phase::Cancelled]))
-        .count()
-        .get_result::<i64>(conn)?
-        > 0)
+    let rows = rows.filter(polls::state.ne_all([Phase::Final, Phase::Filed, Phase::Cancelled]));
+    diesel::select(diesel::dsl::exists(rows)).get_result(conn)
 }
 
 /// Returns a page of a community's polls, oldest first. The page starts after the given time and

@@ -69,11 +69,7 @@ pub fn list_sequels(
 
 /// The origin of a poll. A poll without a row has the default.
 pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Origin> {
-    Ok(poll_origins::table
-        .find(poll)
-        .select(Origin::as_select())
-        .first_optional(conn)?
-        .unwrap_or_default())
+    Ok(list(conn, &[poll])?.pop().map_or_default(|(_, origin)| origin))
 }
 
 /// Sets or replaces the origin. The caller must have locked or just created the poll.

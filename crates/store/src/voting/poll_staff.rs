@@ -36,12 +36,8 @@ diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
     diesel::insert_into(poll_staff::table).values(appointment).run(conn)?;
 
-    if poll_offices::table
-        .find((&appointment.poll_id, &appointment.role))
-        .count()
-        .get_result::<i64>(conn)?
-        == 0
-    {
+    let office = poll_offices::table.find((&appointment.poll_id, &appointment.role));
+    if !diesel::select(diesel::dsl::exists(office)).get_result::<bool>(conn)? {
         let row = (
             poll_offices::poll_id.eq(&appointment.poll_id),
             poll_offices::role.eq(&appointment.role),
@@ -102,6 +98,13 @@ pub fn page(
         .limit(limit)
         .select((Appointment::as_select(), accounts::name));
     rows.load(conn)
+}
+
+/// The accounts that have this role in a poll, in order.
+pub fn list_accounts(conn: &mut Connection, poll: &PollId, role: Role) -> Result<Vec<AccountId>> {
+    let rows = poll_staff::table.filter(poll_staff::poll_id.eq(poll));
+    let rows = rows.filter(poll_staff::role.eq(role)).order(poll_staff::account_id);
+    rows.select(poll_staff::account_id).load(conn)
 }
 
 /// Removes an appointment. Returns whether there was one.

@@ -3,28 +3,20 @@
 
 use crate::base::prelude::*;
 use crate::ids::SlipId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, table};
 
-/// The one-time secret issued with a credential.
-#[derive(Insertable)]
-#[diesel(table_name = releases, treat_none_as_default_value = false)]
-pub struct CredentialSecret<'r> {
-    /// SHA-256 of the secret. The secret itself is kept by the voter's browser.
-    pub id: String,
-    pub slip_id: &'r SlipId,
-    pub expires_at: Timestamp,
-}
-
-diesel::table! {
-    releases (id) {
-        id -> Text,
-        slip_id -> Text,
-        expires_at -> BigInt,
+table! {
+    /// The one-time secret issued with a credential.
+    pub struct CredentialSecret in releases (id) {
+        /// SHA-256 of the secret. The secret itself is kept by the voter's browser.
+        pub id: String,
+        pub slip_id: SlipId,
+        pub expires_at: Timestamp,
     }
 }
 
 /// Inserts a one-time secret and deletes expired ones.
-pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Timestamp) -> Result<()> {
+pub fn add(conn: &mut Connection, release: &CredentialSecret, now: Timestamp) -> Result<()> {
     diesel::delete(releases::table.filter(releases::expires_at.le(now))).run(conn)?;
     diesel::insert_into(releases::table).values(release).run(conn)
 }

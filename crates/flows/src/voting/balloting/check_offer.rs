@@ -30,6 +30,7 @@ const LINK_SENTENCE: &str = "拿不到通知单的，经两位工作人员各自
 const PAPER_SENTENCE: &str = "不登记的，仍可用纸质选票。";
 
 /// Information for owners on how to get an in-person identity check.
+#[derive(Default)]
 pub struct CheckOffer {
     /// Whether a check will let the owner vote in the poll, as well as open My Home.
     pub opens_ballot: bool,
@@ -203,23 +204,13 @@ fn find_between_polls(
 
     let tellers = staff.into_iter().filter(|row| row.membership.role == Role::Teller);
     let witnesses = tellers.map(|row| row.name).take(MAX_NAMED_WITNESSES).collect();
-    Ok(Some(CheckOffer {
-        opens_ballot: false,
-        witnesses,
-        contact: None,
-        poll: None,
-        gives_links: false,
-    }))
+    Ok(Some(CheckOffer { witnesses, ..CheckOffer::default() }))
 }
 
 /// Lists the tellers who can check owners. Canvassers are omitted, because they can only work in
 /// their own buildings.
 fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
-    let mut staff = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
-    staff.retain(|(appointment, _)| appointment.role == Role::Teller);
-
-    let tellers: Vec<_> =
-        staff.into_iter().map(|(appointment, _)| appointment.account_id).collect();
+    let tellers = poll_staff::list_accounts(ctx.conn, &poll.row.id, Role::Teller)?;
     independence::name_able_witnesses(ctx, poll, &tellers, MAX_NAMED_WITNESSES)
 }
 

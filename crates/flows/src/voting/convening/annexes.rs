@@ -33,37 +33,29 @@ pub struct PlacedAnnex<'p> {
 }
 
 /// Lists a poll's attachments. General ones come first, then those of each item and its options.
-pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
-    let mut lists = vec![(&poll.annexes, None, None, String::new())];
+pub fn list<'p>(poll: &'p Poll) -> Vec<PlacedAnnex<'p>> {
+    let mut placed = Vec::new();
+    let mut add = |annexes: &'p [Annex], item, offer, parent: &str| {
+        for (index, annex) in annexes.iter().enumerate() {
+            let pointer = format!("{parent}/annexes/{index}");
+            placed.push(PlacedAnnex { annex, item, offer, pointer });
+        }
+    };
+
+    add(&poll.annexes, None, None, "");
     for (index, item) in poll.items.iter().enumerate() {
         let number = Some(index.saturating_add(1));
         let pointer = format!("/items/{index}");
         match item {
             AgendaItem::Committee(_) => {}
-            AgendaItem::Matter(matter) => lists.push((&matter.annexes, number, None, pointer)),
+            AgendaItem::Matter(matter) => add(&matter.annexes, number, None, &pointer),
             AgendaItem::Choice(choice) => {
-                lists.push((&choice.annexes, number, None, pointer.clone()));
+                add(&choice.annexes, number, None, &pointer);
                 for (position, offer) in choice.offers.iter().enumerate() {
-                    lists.push((
-                        &offer.annexes,
-                        number,
-                        Some(offer.name.as_str()),
-                        format!("{pointer}/offers/{position}"),
-                    ));
+                    let parent = format!("{pointer}/offers/{position}");
+                    add(&offer.annexes, number, Some(offer.name.as_str()), &parent);
                 }
             }
-        }
-    }
-
-    let mut placed = Vec::new();
-    for (annexes, item, offer, parent) in lists {
-        for (index, annex) in annexes.iter().enumerate() {
-            placed.push(PlacedAnnex {
-                annex,
-                item,
-                offer,
-                pointer: format!("{parent}/annexes/{index}"),
-            });
         }
     }
     placed

@@ -119,8 +119,7 @@ pub fn find_poll_reply(
     // A corrected result has several certificates, and only the current one's stamp fits.
     if kind == StampedKind::Certificate {
         let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else { return Ok(None) };
-        let digest = Digest::of(outcome.published_certificate().as_bytes()).to_string();
-        return time_stamp::find_reply(ctx.conn, &digest)?.as_deref().map(decode).transpose();
+        return find_reply(ctx, outcome.published_certificate());
     }
 
     time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?

@@ -36,15 +36,8 @@ pub fn check_access(
     operation: Operation,
 ) -> Result<()> {
     let require_permission = |view_permission, edit_permission| {
-        if access.has_permission(if operation == Operation::View {
-            view_permission
-        } else {
-            edit_permission
-        }) {
-            Ok(())
-        } else {
-            Err(Refusal::Forbidden)
-        }
+        let needed = if operation == Operation::View { view_permission } else { edit_permission };
+        access.has_permission(needed).ok_or(Refusal::Forbidden)
     };
 
     let is_locked = if let Some(id) = folder.strip_prefix(mandates::FOLDER_PREFIX) {

@@ -149,12 +149,8 @@ fn list_returning_staff(
         let account = appointment.account_id;
         let role = appointment.role;
         let memberships = membership::list_in_community(ctx.conn, access.community(), &account)?;
-        let is_eligible = match polls::check_no_interest(ctx, last, &account) {
-            Ok(()) => memberships.iter().any(|membership| membership.role == role),
-            Err(Error::Refused(_)) => false,
-            Err(error) => return Err(error),
-        };
-        if is_eligible {
+        let refusal = polls::find_refusal(polls::check_no_interest(ctx, last, &account))?;
+        if refusal.is_none() && memberships.iter().any(|membership| membership.role == role) {
             staff.push(StaffMember { account, name, role });
         }
     }

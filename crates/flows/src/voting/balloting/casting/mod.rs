@@ -111,7 +111,7 @@ pub fn load(ctx: &mut Context<'_>, id: &PollId) -> Result<CastingPoll> {
     let (poll, community) = polls::load_public(ctx, id)?;
     check_opened(&poll)?;
 
-    let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, &poll)?;
+    let ParsedOpening { opening, election, .. } = opening::load_active_opening(ctx, &poll)?;
     let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
 
     let id = &poll.row.id;
@@ -125,7 +125,7 @@ pub fn load(ctx: &mut Context<'_>, id: &PollId) -> Result<CastingPoll> {
         poll: id.clone(),
         opening,
         election,
-        rules,
+        rules: poll.rules.clone(),
         is_paper_only: poll.is_paper_only(),
         area_credentials,
         receipt_signer,

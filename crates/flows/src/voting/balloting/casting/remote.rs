@@ -133,7 +133,7 @@ pub fn release(
     let secret = token::generate(ctx.rng);
     let row = CredentialSecret {
         id: token::sha256_hex(&secret),
-        slip_id: &sent_slip.slip,
+        slip_id: sent_slip.slip.clone(),
         expires_at: ctx.now + RELEASE_TTL,
     };
     release::add(ctx.conn, &row, ctx.now)?;

@@ -157,18 +157,13 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
 
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
-    let appointments = poll_staff::page(ctx.conn, id, StaffCursor::START, i64::MAX)?;
-    let is_appointed = |account: &AccountId| {
-        appointments
-            .iter()
-            .any(|(row, _)| row.role == Role::Canvasser && row.account_id == *account)
-    };
+    let appointed = poll_staff::list_accounts(ctx.conn, id, Role::Canvasser)?;
 
     let mut names = Vec::new();
     let mut buildings = Vec::new();
     for person in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
         if person.membership.role == Role::Canvasser
-            && (!needs_appointment || is_appointed(&person.membership.account_id))
+            && (!needs_appointment || appointed.contains(&person.membership.account_id))
         {
             buildings.extend(staff::parse_buildings(&person.membership.buildings)?);
             names.resize(buildings.len(), person.name);

@@ -98,14 +98,8 @@ fn find_current_ballot(
     poll: &CastingPoll,
     credential: &str,
 ) -> Result<Option<CurrentBallot>> {
-    let Some(row) = rows::participation(ctx.conn, poll.poll_id(), credential)? else {
-        return Ok(None);
-    };
-    let Some((idx, on_paper)) =
-        row.paper_idx.map(|idx| (idx, true)).or(row.ballot_idx.map(|idx| (idx, false)))
-    else {
-        return Ok(None);
-    };
+    let row = rows::participation(ctx.conn, poll.poll_id(), credential)?;
+    let Some(idx) = row.and_then(|row| row.paper_idx.or(row.ballot_idx)) else { return Ok(None) };
 
     let leaf = log::leaf(ctx, poll.poll_id(), idx)?;
     let at = Timestamp::try_from(leaf.time)?;
@@ -113,7 +107,7 @@ fn find_current_ballot(
         Entry::Ballot { sha256, .. } => Some(sha256.to_base64()),
         _ => None,
     };
-    Ok(Some(CurrentBallot { on_paper, at, tracker }))
+    Ok(Some(CurrentBallot { on_paper: tracker.is_none(), at, tracker }))
 }
 
 /// A voter whose identity was confirmed. The session token is built from this data.

@@ -75,15 +75,6 @@ impl Turnout {
         }
         rounded
     }
-
-    fn add(&mut self, area: u64, voted: bool) -> Result<()> {
-        let weight = Weight { people: 1, area };
-        self.entitled = add_weight(self.entitled, weight)?;
-        if voted {
-            self.took_part = add_weight(self.took_part, weight)?;
-        }
-        Ok(())
-    }
 }
 
 pub(super) fn to_weight(people: i64, area: i64) -> Result<Weight> {
@@ -215,21 +206,20 @@ pub fn daily_turnout(
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;
 
-    let mut total = Turnout::default();
-    let mut added_by_day = HashMap::<Date, Turnout>::new();
+    let mut entitled = Weight::ZERO;
+    let mut added_by_day = HashMap::<Date, Weight>::new();
     let mut after = 0;
     loop {
         let voters = voter::summaries(ctx.conn, poll, after, BATCH_SIZE)?;
         let Some(last_voter) = voters.last() else { break };
         after = last_voter.number;
         for voter in voters.into_iter().filter(|voter| access.may_work_in(&voter.building)) {
-            let area = u64::try_from(voter.area)?;
-            total.add(area, false)?;
+            let weight = to_weight(1, voter.area)?;
+            entitled = add_weight(entitled, weight)?;
             if let Some(time) = voter.point.and_then(|point| vote_times.get(&point)) {
-                added_by_day
-                    .entry(local_date(*time)?.clamp(first_day, last_day))
-                    .or_default()
-                    .add(area, true)?;
+                let day = local_date(*time)?.clamp(first_day, last_day);
+                let sum = added_by_day.entry(day).or_default();
+                *sum = add_weight(*sum, weight)?;
             }
         }
     }
@@ -251,15 +241,14 @@ pub fn daily_turnout(
     for day in std::iter::successors(Some(first_day), |day| day.tomorrow().ok())
         .take_while(|day| *day <= last_day)
     {
-        let added = added_by_day.remove(&day).unwrap_or_default().took_part;
-        took_part = add_weight(took_part, added)?;
+        took_part = add_weight(took_part, added_by_day.remove(&day).unwrap_or_default())?;
         ticked = add_weight(ticked, ticked_by_day.remove(&day).unwrap_or_default())?;
 
         let estimated = estimate.is_some().then_some(add_weight(took_part, ticked)?);
         days.push(DayTurnout { day, took_part, estimated });
     }
 
-    Ok(DailyTurnout { days, entitled: total.entitled })
+    Ok(DailyTurnout { days, entitled })
 }
 
 fn leaf_time(leaf: &Leaf) -> Result<Timestamp, InternalError> {

@@ -11,7 +11,6 @@ use yepiao_election::log::opening::{Cosigner, Credentials, Materials, Opening};
 use yepiao_election::log::rules::Schedule;
 use yepiao_election::package::Agenda;
 use yepiao_election::parameters::{Election, Parameters};
-use yepiao_election::rules::RuleSet;
 use yepiao_election::trustees::Trustees;
 use yepiao_store::voting::opening::{self, CredentialFiles, Opening as Row};
 use yepiao_store::voting::timer::TimerAction;
@@ -52,8 +51,6 @@ pub(crate) struct ParsedOpening {
     pub(crate) opening: Opening,
     /// The parsed `election.json`.
     pub(crate) election: Election,
-    /// The poll's rule set.
-    pub(crate) rules: RuleSet,
 }
 
 /// The opening of a poll, if it has been prepared.
@@ -98,7 +95,7 @@ pub(crate) fn load_opened_or_cancelled(
     let row = opening::get(ctx.conn, &poll.row.id)?;
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
     let election = Election::parse(row.election.as_bytes()).or_corrupt("openings.election")?;
-    Ok(ParsedOpening { row, opening, election, rules: poll.rules.clone() })
+    Ok(ParsedOpening { row, opening, election })
 }
 
 /// Returns both credential lists as text, and the parsed area list (in 0.01 m²). Parsing validates

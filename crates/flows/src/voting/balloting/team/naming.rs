@@ -89,7 +89,7 @@ pub fn appoint(
         }
     }
     if !has_same_trustees(&previous, &members) {
-        replace_trustees(ctx, access, poll, &members, input.key_holders, input.restart)?;
+        replace_trustees(ctx, access, poll, &members, input.restart)?;
     }
 
     let mut links = BTreeMap::new();
@@ -129,20 +129,13 @@ pub(crate) fn copy(
         member.is_trustee &= !target.is_paper_only();
     }
 
-    let key_holders = match members.iter().filter(|member| member.is_trustee).count() {
-        0 => KeyHolders::Others,
-        1 => KeyHolders::Chair,
-        _ => KeyHolders::Team,
-    };
-    replace_trustees(ctx, access, target, &members, key_holders, false)?;
+    replace_trustees(ctx, access, target, &members, false)?;
     for member in &members {
         rows::save(ctx.conn, member)?;
     }
 
-    let community = access.community();
     for (held, _) in polls::list_staff(ctx, source, StaffCursor::START, i64::MAX)? {
-        let memberships = membership::list_in_community(ctx.conn, community, &held.account_id)?;
-        if memberships.iter().all(|membership| membership.role != held.role) {
+        if !super::has_role(ctx, target, &held.account_id, held.role)? {
             continue;
         }
         let by = &access.caller().account;
@@ -258,7 +251,6 @@ fn replace_trustees(
     access: &CommunityAccess,
     poll: &Poll,
     members: &[TeamMember],
-    key_holders: KeyHolders,
     restart: bool,
 ) -> Result<()> {
     let holders = members.iter().filter(|member| member.is_trustee);
@@ -269,10 +261,10 @@ fn replace_trustees(
         threshold: THRESHOLD,
         restart,
     };
-    match key_holders {
-        KeyHolders::Team => trustee_names.members = names,
-        KeyHolders::Chair => trustee_names.single_key_holders = names,
-        KeyHolders::Others => return trustees::dismiss_all(ctx, poll, restart),
+    match names.len() {
+        0 => return trustees::dismiss_all(ctx, poll, restart),
+        1 => trustee_names.single_key_holders = names,
+        _ => trustee_names.members = names,
     }
 
     // The links are discarded, because each member requests their own.

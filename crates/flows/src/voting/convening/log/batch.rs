@@ -72,22 +72,8 @@ impl Batch {
     ) -> Result<bool> {
         let idx = to_i64(index)?;
         let key = credential.to_string();
-        let poll_id = self.poll.clone();
-        let credential = key.clone();
-        let new_entry = || {
-            (
-                Participation {
-                    poll_id,
-                    credential,
-                    ballots: 0,
-                    ballot_idx: None,
-                    paper_idx: None,
-                },
-                false,
-            )
-        };
-
-        let (row, _) = self.voters.entry(key).or_insert_with(new_entry);
+        let new_entry = |key: &String| (Participation::new(&self.poll, key), false);
+        let (row, _) = self.voters.entry(key).or_insert_with_key(new_entry);
         let is_new = !row.took_part();
         row.ballots = row.ballots.saturating_add(1);
         row.ballot_idx = Some(idx);
@@ -134,7 +120,7 @@ impl Lookup for Batch {
 }
 
 /// Converts a participation row to the form that the log's rules use.
-pub(super) fn to_standing(row: &Participation) -> Result<Standing> {
+pub(crate) fn to_standing(row: &Participation) -> Result<Standing> {
     Ok(Standing {
         ballots: usize::try_from(row.ballots).unwrap_or(usize::MAX),
         last: row.ballot_idx.map(to_u64).transpose()?,

@@ -20,6 +20,7 @@ mod saved_checkpoints;
 mod tests;
 mod writer;
 
+pub(crate) use batch::to_standing;
 pub use keys::{Purpose, signing_key};
 pub(crate) use keys::{generate_keys, load_secret, note_signer, save_secret};
 pub use proof::{head, leaves, prove_consistency, prove_inclusion};

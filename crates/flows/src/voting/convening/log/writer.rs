@@ -320,13 +320,7 @@ impl Writer {
         let poll_id = &self.row.poll_id;
         let stored = log::participation(ctx.conn, poll_id, credential)?;
         let row_exists = stored.is_some();
-        let mut row = stored.unwrap_or_else(|| Participation {
-            poll_id: poll_id.clone(),
-            credential: credential.to_owned(),
-            ballots: 0,
-            ballot_idx: None,
-            paper_idx: None,
-        });
+        let mut row = stored.unwrap_or_else(|| Participation::new(poll_id, credential));
 
         let took_part_before = row.took_part();
         change(&mut row);

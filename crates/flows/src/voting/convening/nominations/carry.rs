@@ -33,12 +33,9 @@ pub(crate) fn copy_tied_candidates(
 
 /// Lists the nominations that were not rejected, withdrawn or struck off, including waiting forms.
 fn list_active(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StoredNomination>> {
-    let inactive_states = [NominationStatus::Rejected, NominationStatus::Withdrawn];
     let struck_ids = list_struck_ids(ctx, poll)?;
-    let is_active = |stored: &StoredNomination| {
-        !inactive_states.contains(&stored.row.standing) && !struck_ids.contains(&stored.row.id)
-    };
-    Ok(load_all(ctx, poll)?.into_iter().filter(is_active).collect())
+    let active = load_all(ctx, poll)?.into_iter().filter(super::offices::is_active);
+    Ok(active.filter(|stored| !struck_ids.contains(&stored.row.id)).collect())
 }
 
 /// Whether the poll has nominations, but no active one. An erased poll has none at all.

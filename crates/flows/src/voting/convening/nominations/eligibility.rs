@@ -107,7 +107,7 @@ impl TracedNomination {
     }
 }
 
-fn derive_name_key(
+pub(super) fn derive_name_key(
     ctx: &Context<'_>,
     community: &CommunityId,
     unit: &UnitAddress,

@@ -460,8 +460,7 @@ fn build_circumstances<'o>(
     on_roll: bool,
     offices: &'o [Office],
 ) -> Result<Circumstances<'o>> {
-    let today = poll.rules.rules().calendar.value.date_at(ctx.now.as_millis());
-    let today = today.or_internal("a time outside of the calendar")?;
+    let today = polls::local_day(poll, ctx.now)?;
     Ok(Circumstances { phase: phase_for_nominees(poll), today, on_roll, offices })
 }
 

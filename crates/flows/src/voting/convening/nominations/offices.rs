@@ -16,6 +16,7 @@ use crate::accounts::committee;
 use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::roles::{Role, roles_barring_candidacy};
 use crate::base::prelude::*;
+use crate::voting::convening::nominations::eligibility::derive_name_key;
 use crate::voting::convening::nominations::{Content, StoredNomination, load_all};
 use crate::voting::convening::polls::Poll;
 
@@ -58,14 +59,9 @@ impl RollPerson {
         let Some(holding) = &member.holding else {
             return name::is_same(&typed::name(&member.name), &self.name);
         };
-        let unit = &holding.unit;
         let holder = &holding.holder;
         holder.identity.as_deref() == Some(&self.holder)
-            || ctx.vault.holder_key_by_name(
-                community,
-                [&unit.building, &unit.stair, &unit.room],
-                &holder.name,
-            ) == self.holder
+            || derive_name_key(ctx, community, &holding.unit, &holder.name) == self.holder
     }
 }
 

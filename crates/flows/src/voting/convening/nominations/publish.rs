@@ -28,9 +28,10 @@ pub enum OrderMethod<'p> {
 }
 
 /// The order of the candidates, and how it was decided.
+#[derive(Default)]
 struct CandidateOrder {
     positions: Vec<usize>,
-    rule: OrderRule,
+    /// `None` if the candidates are ordered by stroke count.
     draw_seq: Option<i64>,
     tied_names: Vec<Vec<String>>,
     reason: Option<String>,
@@ -45,13 +46,7 @@ fn resolve_order(
     let manual_order = match method {
         OrderMethod::Draw => {
             let (positions, seq) = order_by_draw(ctx, poll, accepted)?;
-            return Ok(CandidateOrder {
-                positions,
-                rule: OrderRule::Draw,
-                draw_seq: Some(seq),
-                tied_names: Vec::new(),
-                reason: None,
-            });
+            return Ok(CandidateOrder { positions, draw_seq: Some(seq), ..Default::default() });
         }
         OrderMethod::Strokes(manual_order) => manual_order,
     };
@@ -91,7 +86,7 @@ fn resolve_order(
         tied_names.push(moved_names);
     }
 
-    Ok(CandidateOrder { positions, rule: OrderRule::Strokes, draw_seq: None, tied_names, reason })
+    Ok(CandidateOrder { positions, draw_seq: None, tied_names, reason })
 }
 
 fn missing_order_error() -> Error {
@@ -143,7 +138,7 @@ pub fn publish(
     let ids: Vec<&NominationId> = ordered_entries().map(|entry| &entry.id).collect();
     let row = Order {
         poll_id: poll.row.id.clone(),
-        rule: order.rule,
+        rule: if order.draw_seq.is_some() { OrderRule::Draw } else { OrderRule::Strokes },
         draw_seq: order.draw_seq,
         undecided: column::to_json("candidate_orders.undecided", &order.tied_names)?,
         reason: order.reason.clone(),

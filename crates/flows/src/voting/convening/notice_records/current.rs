@@ -110,10 +110,8 @@ impl CurrentNotice {
             return;
         }
 
-        self.posted_since = match (self.posted_since, summary.since.map(Timestamp::from_millis)) {
-            (Some(a), Some(b)) => Some(a.min(b)),
-            (a, b) => a.or(b),
-        };
+        let since = summary.since.map(Timestamp::from_millis);
+        self.posted_since = self.posted_since.into_iter().chain(since).min();
         if self.missing_places.as_ref().is_none_or(|missing| summary.missing.len() < missing.len())
         {
             self.missing_places = Some(summary.missing);

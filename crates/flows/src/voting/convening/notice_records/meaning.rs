@@ -8,7 +8,7 @@ use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls::Poll;
 
 /// A notice's metadata. Notices from earlier releases have none of these fields.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct NoticeMeaning {
     is_delivery: Option<bool>,
     /// The numbers of seats and alternates when a call for candidates was drafted.
@@ -63,15 +63,7 @@ impl CommitteePlaces {
 impl NoticeMeaning {
     pub(crate) fn new(poll: &Poll, kind: Kind, is_delivery: bool) -> Self {
         let places = CommitteePlaces::for_notice(poll, kind);
-        Self {
-            is_delivery: Some(is_delivery),
-            lists_participants: false,
-            places,
-            frozen_places: None,
-            disclosure: Vec::new(),
-            resets: Vec::new(),
-            dropped_places: Vec::new(),
-        }
+        Self { is_delivery: Some(is_delivery), places, ..Self::default() }
     }
 }
 

@@ -3,7 +3,6 @@
 
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
-use yepiao_store::accounts::community;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::published::{self, AnnouncedPackage};
 
@@ -97,7 +96,7 @@ fn build_package(ctx: &mut Context<'_>, poll: &Poll, roll: Option<&RollOutline>)
         return Err(Refusal::NothingAsked.into());
     }
 
-    let package = poll.draft_package(&community::get(ctx.conn, &poll.row.community_id)?);
+    let package = super::package(ctx, poll)?;
     if let Some(roll) = roll {
         package
             .check_households(&poll.rules, roll.households)

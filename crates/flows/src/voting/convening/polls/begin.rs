@@ -292,13 +292,7 @@ fn set_content(
         super::scope::check_new_scope(ctx, poll)?;
     }
 
-    let candidates = poll
-        .row
-        .candidates
-        .as_deref()
-        .map(|text| column::from_json("polls.candidates", text))
-        .transpose()?;
-    poll.set_candidates(candidates)
+    poll.restore_candidates()
 }
 
 /// Whether the questions are the same, apart from their wording.

@@ -7,6 +7,8 @@
 //! move the poll back to draft or, if the meeting is already announced, continue by giving a public
 //! reason.
 
+use std::ops::RangeInclusive;
+
 use yepiao_assembly::course::PeriodDates;
 use yepiao_election::rules::{CalendarFault, HolidayTable, RuleSet};
 use yepiao_store::Connection;
@@ -21,16 +23,7 @@ use crate::voting::convening::polls::{Context, Poll};
 const LOOKAHEAD: TimeDelta = TimeDelta::days(60);
 
 /// The states in which the rules are fixed and still used to compute dates.
-const RUNNING_PHASES: [Phase; 8] = [
-    Phase::RollPublished,
-    Phase::Nominating,
-    Phase::CandidatesPublished,
-    Phase::Announced,
-    Phase::Open,
-    Phase::Closed,
-    Phase::Counted,
-    Phase::Published,
-];
+const RUNNING_PHASES: RangeInclusive<Phase> = Phase::RollPublished..=Phase::Published;
 
 /// Adds holidays for the years that a rule set does not cover. The rule set must not be fixed yet.
 pub(crate) fn add_missing_holidays(ctx: &mut Context<'_>, rules: &str) -> Result<String> {
@@ -59,8 +52,9 @@ pub fn find_missing_holidays(
 ) -> Result<(Vec<MissingHolidays>, Option<i16>)> {
     let ids = match among {
         Some(ids) => ids,
-        None => RUNNING_PHASES
+        None => Phase::ALL
             .iter()
+            .filter(|phase| RUNNING_PHASES.contains(phase))
             .map(|phase| poll::ids_by_state(conn, *phase))
             .collect::<Result<Vec<_>, _>>()?
             .concat(),

@@ -199,12 +199,6 @@ impl Poll {
             rules = community_rules::parse_rules(&row.rules)?;
         }
 
-        let candidates: Option<Vec<Candidate>> = row
-            .candidates
-            .as_deref()
-            .map(|text| column::from_json("polls.candidates", text))
-            .transpose()?;
-
         let mut poll = Self {
             meaning: column::from_json("polls.meaning", &row.meaning)?,
             scope: Vec::new(),
@@ -222,7 +216,7 @@ impl Poll {
             annulled: Vec::new(),
         };
         poll.set_voting_method();
-        poll.set_candidates(candidates)?;
+        poll.restore_candidates()?;
         Ok(poll)
     }
 
@@ -355,6 +349,13 @@ impl Poll {
                 item.vote = self.rules.rules().candidate_vote.value;
             }
         }
+    }
+
+    /// Puts the stored candidates into the committee election.
+    fn restore_candidates(&mut self) -> Result<()> {
+        let stored = self.row.candidates.as_deref();
+        let candidates = stored.map(|text| column::from_json("polls.candidates", text));
+        self.set_candidates(candidates.transpose()?)
     }
 
     /// Sets or removes the published candidates.
@@ -663,17 +664,16 @@ fn transition(
         _ => {}
     }
 
+    let reason = action.reason().map(str::to_owned);
     // Once the poll has opened, every state change is recorded in its log. While the log waits for
     // envelopes, `closed` waits too, so that a poll which a wrong clock has closed can reopen.
     if poll.course.opening().is_some()
         && let Some(state) = poll.phase().logged()
         && !poll.awaits_envelopes(ctx)?
     {
-        let reason = action.reason().map(str::to_owned);
-        log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
+        log::append(ctx, &poll.row.id, LogEntry::State { state, reason: reason.clone() })?;
     }
 
-    let reason = action.reason().map(str::to_owned);
     record_step(ctx, account, poll, StepAction::from(&action), reason, override_reason)
 }
 

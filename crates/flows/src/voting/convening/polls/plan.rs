@@ -1,5 +1,7 @@
 //! Proposes a poll's schedule: collects its past dates and passes them to the [`Planner`].
 
+use std::collections::BTreeMap;
+
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::NoticeRecord;
 use yepiao_assembly::duties::Duty;
@@ -65,10 +67,8 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
         }
     }
     // A correction publishes the result again, so its notice and period count from that day.
-    if let Some(result) = poll.course.result().filter(|_| poll.phase() == Phase::Published) {
-        history
-            .reached
-            .insert(Phase::Published, local_day(poll, Timestamp::from_millis(result.at))?);
+    if let Some(at) = poll.result_published_at().filter(|_| poll.phase() == Phase::Published) {
+        history.reached.insert(Phase::Published, local_day(poll, at)?);
     }
     if let Some(NoticeRecord::HangsSince(since)) = poll.notices().into_values().next() {
         history.posted = Some(local_day(poll, Timestamp::from_millis(since))?);
@@ -332,7 +332,7 @@ pub struct Milestone {
 /// The time at which each state was reached. If the poll was moved back, the later states count as
 /// not reached.
 pub fn list_milestones(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Milestone>> {
-    let mut reached_phases = vec![(Phase::Draft, poll.row.created_at)];
+    let mut reached_phases = BTreeMap::from([(Phase::Draft, poll.row.created_at)]);
     let mut current = (Phase::Draft, 1);
     for step in poll_step::page(ctx.conn, &poll.row.id, -1, MAX_STEPS)? {
         let phase = step.state;
@@ -342,13 +342,11 @@ pub fn list_milestones(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Milesto
             continue;
         }
         current = (phase, step.round);
-        reached_phases.retain(|(earlier_phase, _)| *earlier_phase < phase);
-        reached_phases.push((phase, step.at));
+        reached_phases.retain(|earlier_phase, _| *earlier_phase < phase);
+        reached_phases.insert(phase, step.at);
     }
 
-    let reached_at = |phase: Phase| {
-        reached_phases.iter().find(|(reached_phase, _)| *reached_phase == phase).map(|(_, at)| *at)
-    };
+    let reached_at = |phase: Phase| reached_phases.get(&phase).copied();
     let is_on_timeline = |phase: &Phase| match phase {
         Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some(),
         Phase::Cancelled => poll.phase() == Phase::Cancelled,

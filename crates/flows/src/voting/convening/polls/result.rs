@@ -101,15 +101,10 @@ fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     };
     // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
     // result final.
-    match poll.course.outlook(&act, &NoticeRecords::default(), &poll.rules).earliest {
-        Some(act) => Ok(timer::set(
-            ctx.conn,
-            &poll.row.id,
-            TimerAction::Final,
-            Timestamp::from_millis(act.at),
-        )?),
-        None => Ok(()),
+    if let Some(act) = poll.course.outlook(&act, &NoticeRecords::default(), &poll.rules).earliest {
+        timer::set(ctx.conn, &poll.row.id, TimerAction::Final, Timestamp::from_millis(act.at))?;
     }
+    Ok(())
 }
 
 /// Returns the digest that identifies the current result on notices and in timestamps.

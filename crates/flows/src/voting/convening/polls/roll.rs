@@ -7,7 +7,7 @@ use yepiao_assembly::english::english_flat;
 use yepiao_election::package::AgendaFault;
 use yepiao_election::roll::MaskedRoll;
 use yepiao_election::rules::RuleSet;
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community::Community;
 use yepiao_store::owners::roll;
 use yepiao_store::voting::published::{self, PublishedRoll};
 
@@ -71,7 +71,7 @@ fn attach(ctx: &mut Context<'_>, poll: &mut LockedPoll, stored: &StoredRoll) -> 
 
 /// Checks the items again, because the draft may have moved to a place with fewer seats.
 pub(crate) fn check_items(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let package = poll.draft_package(&community::get(ctx.conn, &poll.row.community_id)?);
+    let package = super::package(ctx, poll)?;
     let Err(AgendaFault::At { problem, .. }) = package.check_draft(&poll.rules) else {
         return Ok(());
     };

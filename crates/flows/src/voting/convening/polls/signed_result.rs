@@ -40,6 +40,12 @@ impl SignedResult {
     pub(crate) fn into_election(self) -> Option<ItemTotals> {
         self.items.into_iter().find(|item| item.kind == ItemKind::Committee)
     }
+
+    /// Finds the tie that leaves seats unfilled, as opposed to one that affects only alternates.
+    pub(crate) fn find_seat_tie(&self) -> Option<Tie> {
+        let mut ties = self.items.iter().flat_map(|item| &item.readings.by_rule.ties);
+        ties.find(|tie| tie.seats > 0).cloned()
+    }
 }
 
 impl<P: DeserializeOwned> SignedResult<P> {

@@ -42,10 +42,9 @@ pub(crate) fn list_spare_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<V
 
     let mut spare = Vec::new();
     for row in others {
-        match check_no_interest(ctx, poll, &row.membership.account_id) {
-            Ok(()) => spare.push(row),
-            Err(Error::Refused(_)) => {}
-            Err(error) => return Err(error),
+        if super::find_refusal(check_no_interest(ctx, poll, &row.membership.account_id))?.is_none()
+        {
+            spare.push(row);
         }
     }
     Ok(spare)
@@ -53,13 +52,8 @@ pub(crate) fn list_spare_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<V
 
 /// Returns the community's tellers who are appointed for the poll, and those who are not.
 fn split_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Vec<StaffRow>, Vec<StaffRow>)> {
-    let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
-    let is_appointed = |row: &StaffRow| {
-        let account = &row.membership.account_id;
-        appointments
-            .iter()
-            .any(|(held, _)| held.role == Role::Teller && held.account_id == *account)
-    };
+    let appointed = poll_staff::list_accounts(ctx.conn, &poll.row.id, Role::Teller)?;
+    let is_appointed = |row: &StaffRow| appointed.contains(&row.membership.account_id);
 
     let staff = membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)?;
     Ok(staff.into_iter().filter(|row| row.membership.role == Role::Teller).partition(is_appointed))

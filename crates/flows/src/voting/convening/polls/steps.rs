@@ -8,7 +8,6 @@ use yepiao_store::TextEnum;
 use yepiao_store::voting::objection::{self, ObjectionTopic};
 use yepiao_store::voting::poll_step::{self, Step};
 
-use crate::accounts::communities;
 use crate::accounts::two_people::TwoPeople;
 use crate::voting::convening::nominations;
 use crate::voting::convening::polls::{
@@ -44,8 +43,7 @@ pub fn publish_candidates(
 
     // Check that these candidates can be printed on a ballot. Otherwise the problem would appear
     // after a week of publication.
-    let community = communities::get(ctx, access)?;
-    poll.draft_package(&community).check_draft(&poll.rules).map_err(|_| Refusal::PackageUnsound)?;
+    super::package(ctx, poll)?.check_draft(&poll.rules).map_err(|_| Refusal::PackageUnsound)?;
 
     apply(ctx, access, poll, action, WaiverReasons::default())
 }

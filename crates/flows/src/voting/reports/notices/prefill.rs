@@ -2,7 +2,6 @@
 
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Known, OwnerAccess, Part};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_step::StepAction;
@@ -38,6 +37,11 @@ fn list_invited_colleagues(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Str
     let members = team::list(ctx, poll)?.into_iter();
     let invited = members.filter(|member| member.state == MemberState::Invited);
     Ok(invited.map(|member| member.row.name).collect())
+}
+
+fn list_staff_names(ctx: &mut Context<'_>, poll: &Poll, role: Role) -> Result<Vec<String>> {
+    let staff = membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, MAX_ROWS)?;
+    Ok(staff.into_iter().filter(|row| row.membership.role == role).map(|row| row.name).collect())
 }
 
 /// Collects the data that prefills a notice of this kind.
@@ -77,15 +81,10 @@ pub(super) fn collect_prefill(
         }
         Kind::GroupFormed => {
             prefill.formed = communities::get(ctx, access)?.group_formed_on.map(Into::into);
-            let staff =
-                membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_ROWS)?;
-            prefill.group = [Role::Chair, Role::Member].map(|role| {
-                let members = staff.iter().filter(|member| member.membership.role == role);
-                members.map(|member| member.name.clone()).collect()
-            });
-
-            let [_, members] = &mut prefill.group;
+            let chairs = list_staff_names(ctx, poll, Role::Chair)?;
+            let mut members = list_staff_names(ctx, poll, Role::Member)?;
             members.extend(list_invited_colleagues(ctx, poll)?);
+            prefill.group = [chairs, members];
         }
         Kind::Meeting => {
             if let Some(first_round) = poll.run_off_of() {
@@ -109,24 +108,14 @@ pub(super) fn collect_prefill(
             // Use the community's tellers instead. A poll often has no tellers until somebody
             // requests a paper ballot.
             if prefill.tellers.is_empty() {
-                let staff =
-                    membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_ROWS)?
-                        .into_iter();
-                prefill.tellers = staff
-                    .filter(|member| member.membership.role == Role::Teller)
-                    .map(|member| member.name)
-                    .collect();
+                prefill.tellers = list_staff_names(ctx, poll, Role::Teller)?;
             }
         }
         Kind::Result => prefill.result = write_result(ctx, poll)?,
         Kind::Filing => {
             let steps = poll_step::page(ctx.conn, id, -1, MAX_ROWS)?;
-            prefill.filed = steps
-                .iter()
-                .rev()
-                .find(|step| step.action == StepAction::File)
-                .map(|step| step.at)
-                .map(Timestamp::as_millis);
+            let filing = steps.iter().rfind(|step| step.action == StepAction::File);
+            prefill.filed = filing.map(|step| step.at.as_millis());
         }
         _ => {}
     }

@@ -84,8 +84,7 @@ fn load_corrected_notice(
     let notice = Notice::from_row(ctx, row.ok_or(Refusal::NoSuchNotice)?)?;
     let title = notice.text.parts.first().map_or_default(|part| part.text.clone());
     let frozen_at = notice.row.frozen_at.unwrap_or(ctx.now);
-    let day = poll.rules.rules().calendar.value.date_at(frozen_at.as_millis());
-    Ok((title, day.or_internal("a time that is no date")?))
+    Ok((title, polls::local_day(poll, frozen_at)?))
 }
 
 /// Drafts a notice of this kind and fills in everything that can be derived from the poll.

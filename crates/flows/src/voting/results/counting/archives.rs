@@ -11,6 +11,7 @@ use yepiao_election::log::replay::LoggedBallot;
 use crate::voting::balloting::opening::ParsedOpening;
 use crate::voting::results::counting::bundle::{Decryption, RecordInputs};
 use crate::voting::results::counting::parse_statement;
+use crate::voting::results::counting::record_files::flush;
 use crate::voting::results::counting::tally::{internal_error, sum_ballots};
 use crate::{Context, OptionExt, Result, inconsistent, write_error};
 
@@ -29,10 +30,7 @@ pub(super) fn write_archives<F: Write>(
         if source.history.closed.is_some() {
             sums.pair.close().map_err(internal_error)?;
         }
-        let [people, area] = sums
-            .pair
-            .into_inner()
-            .map(|writer| writer.into_inner().map_err(|error| write_error(error.into_error())));
+        let [people, area] = sums.pair.into_inner().map(flush);
         return Ok([people?, area?]);
     };
 
@@ -104,8 +102,6 @@ pub(super) fn write_archives<F: Write>(
         }
     }
 
-    let [people, area] = writers.map(|writer| {
-        writer.into_inner().into_inner().map_err(|error| write_error(error.into_error()))
-    });
+    let [people, area] = writers.map(|writer| flush(writer.into_inner()));
     Ok([people?, area?])
 }

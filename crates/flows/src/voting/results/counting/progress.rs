@@ -4,7 +4,7 @@ use serde_json::Value;
 use yepiao_election::certificate::public::{PublicCertificate, PublicDecision};
 use yepiao_election::jws::{self, Purpose};
 use yepiao_election::record::Edition;
-use yepiao_store::voting::count::{self, Count, SubmissionRow};
+use yepiao_store::voting::count::{self, Count};
 
 use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, trustees};
@@ -58,18 +58,16 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
 
     let signatures = count::signatures(ctx.conn, id)?;
     let shares = count::shares(ctx.conn, id)?;
-    let submitted_at = |given: &[SubmissionRow], number| {
-        given.iter().find(|given| given.place == number).map(|given| given.at)
-    };
-    let trustees = seats.into_iter().map(|trustee| TrusteeProgress {
-        number: trustee.place,
-        signed_at: submitted_at(&signatures, trustee.place),
-        signature: signatures
-            .iter()
-            .find(|row| row.place == trustee.place)
-            .map(|row| row.text.clone()),
-        shares_submitted_at: submitted_at(&shares, trustee.place),
-        name: trustee.name,
+    let trustees = seats.into_iter().map(|trustee| {
+        let signature = signatures.iter().find(|row| row.place == trustee.place);
+        let share = shares.iter().find(|row| row.place == trustee.place);
+        TrusteeProgress {
+            number: trustee.place,
+            signed_at: signature.map(|row| row.at),
+            signature: signature.map(|row| row.text.clone()),
+            shares_submitted_at: share.map(|row| row.at),
+            name: trustee.name,
+        }
     });
 
     Ok(Progress {

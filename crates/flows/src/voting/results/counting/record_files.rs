@@ -51,7 +51,7 @@ pub(super) fn write<F: Read + Write + Seek>(
     Ok((OutputFiles { people, area, full_record, public_record }, certificates))
 }
 
-fn flush<F: Write>(out: BufWriter<F>) -> Result<F> {
+pub(super) fn flush<F: Write>(out: BufWriter<F>) -> Result<F> {
     out.into_inner().map_err(|error| write_error(error.into_error()))
 }
 

@@ -57,7 +57,7 @@ impl ResultSource<'_> {
 
         let original = self.sign_original(ctx, writer)?;
         let (current, rulings) = self.find_current(&original);
-        let rules = source.parsed_opening.rules.rules();
+        let rules = source.poll.rules.rules();
         let strikes = source.strikes();
         let turnout = source.public_turnout(self.participation);
 
@@ -124,7 +124,7 @@ impl ResultSource<'_> {
         let sources = Sources {
             opening: &opened.opening,
             election: &opened.election,
-            rules: &opened.rules,
+            rules: &source.poll.rules,
             roll: self.roll,
             participation: self.participation,
             people,

@@ -43,8 +43,7 @@ impl RecordSource {
     /// Loads a closed or cancelled poll with the first `size` leaves of its log.
     pub(super) fn load(ctx: &mut Context<'_>, poll: Poll, size: i64) -> Result<Self> {
         let parsed_opening = opening::load_opened_or_cancelled(ctx, &poll)?;
-        let mut replay =
-            Replay::new(Rules::of(parsed_opening.rules.rules(), parsed_opening.opening.closing));
+        let mut replay = Replay::new(Rules::of(poll.rules.rules(), parsed_opening.opening.closing));
 
         let mut leaves = Vec::new();
         let mut from = 0;

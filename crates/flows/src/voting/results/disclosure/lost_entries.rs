@@ -5,7 +5,6 @@ use std::collections::HashMap;
 use yepiao_election::disclosure::{Addendum, LostEntries};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
-use yepiao_election::log::stage::Standing;
 use yepiao_store::voting::log::{self as logs, Log};
 
 use crate::base::cache::Cached;
@@ -52,11 +51,7 @@ pub(super) fn find(
 fn load(ctx: &mut Context<'_>, log: &Log, losses: Vec<Loss>) -> Result<LostEntries> {
     let mut voters = HashMap::new();
     for row in logs::list_participations(ctx.conn, &log.poll_id)? {
-        let standing = Standing {
-            ballots: usize::try_from(row.ballots)?,
-            last: row.ballot_idx.map(u64::try_from).transpose()?,
-            paper: row.paper_idx.map(u64::try_from).transpose()?,
-        };
+        let standing = log::to_standing(&row)?;
         voters.insert(row.credential, standing);
     }
 

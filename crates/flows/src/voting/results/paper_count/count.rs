@@ -253,16 +253,16 @@ pub(super) fn parse_totals(content: &str) -> Result<Vec<QuestionTotals>> {
     Ok(column::from_json("paper_tallies.content", content)?)
 }
 
+fn build_fault(pointer: String, code: &'static str, messages: Text) -> InvalidField {
+    InvalidField { pointer, code, messages: messages.map(str::to_owned) }
+}
+
 fn count_mismatch_error(name: &'static str) -> InvalidField {
     let messages = [
         "清点的张数和登记的不一样，请再点一遍",
         "the number of ballots does not match the number recorded; count them again",
     ];
-    InvalidField {
-        pointer: format!("/pile/{name}"),
-        code: "unbalanced",
-        messages: messages.map(str::to_owned),
-    }
+    build_fault(format!("/pile/{name}"), "unbalanced", messages)
 }
 
 /// Finds totals that the paper voters cannot have produced. They are refused before the second
@@ -353,7 +353,7 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
             ["不是这次表决的问题和选项", "these questions and answers do not match this poll"],
         ),
     };
-    InvalidField { pointer, code, messages: messages.map(str::to_owned) }
+    build_fault(pointer, code, messages)
 }
 
 /// If a question's totals do not add up to the total of all papers, adds the difference to the
@@ -419,12 +419,7 @@ fn check_same_validity(items: &[AgendaItem], questions: &[QuestionTotals]) -> Ve
                     "每位候选人的有效、空白、无效票应当相同",
                     "the valid, blank and invalid totals must be the same for every candidate",
                 ];
-                let pointer = format!("/questions/{index}");
-                faults.push(InvalidField {
-                    pointer,
-                    code: "uneven",
-                    messages: messages.map(str::to_owned),
-                });
+                faults.push(build_fault(format!("/questions/{index}"), "uneven", messages));
             }
         }
     }

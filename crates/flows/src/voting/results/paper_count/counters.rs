@@ -6,6 +6,7 @@ use yepiao_store::voting::paper;
 use crate::CommunityAccess;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::prelude::*;
+use crate::voting::balloting::casting::independence::is_impartial;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::rulings;
 
@@ -119,10 +120,8 @@ fn list_tellers(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
     let mut tellers = Vec::new();
     for account in polls::list_serving_tellers(ctx, poll)? {
         let teller = poll.identify(ctx, &account)?;
-        match polls::check_person_has_no_conflict(ctx, poll, &teller) {
-            Ok(()) => tellers.push(teller),
-            Err(Error::Refused(_)) => {}
-            Err(error) => return Err(error),
+        if is_impartial(ctx, poll, &teller)? {
+            tellers.push(teller);
         }
     }
     Ok(tellers)

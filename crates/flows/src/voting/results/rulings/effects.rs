@@ -8,7 +8,7 @@ use yepiao_store::voting::poll_origin::{self, Purpose};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::prelude::*;
 use crate::reactions;
-use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult, Tie};
+use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::rulings::{
     Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
@@ -124,10 +124,6 @@ fn correct(
     reactions::after_annulment_changed(ctx, poll, &changed, &people)
 }
 
-fn find_seat_tie(result: &SignedResult) -> Option<&Tie> {
-    result.items.iter().flat_map(|item| &item.readings.by_rule.ties).find(|tie| tie.seats > 0)
-}
-
 /// Cancels a re-vote or a run-off that the corrected result no longer calls for.
 fn cancel_outdated_second_rounds(
     ctx: &mut Context<'_>,
@@ -138,7 +134,7 @@ fn cancel_outdated_second_rounds(
     let list_leaders = |item: &ItemTotals| item.readings.by_rule.run_off.clone();
 
     let mut outdated = Vec::new();
-    if find_seat_tie(before) != find_seat_tie(after) {
+    if before.find_seat_tie() != after.find_seat_tie() {
         outdated.extend(poll_origin::list_sequels(ctx.conn, &poll.row.id, Purpose::Revote)?);
     }
     if before.items.iter().map(list_leaders).ne(after.items.iter().map(list_leaders)) {

@@ -11,9 +11,10 @@ use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::prelude::*;
+use crate::voting::balloting::casting::independence::is_impartial;
 use crate::voting::balloting::findings;
 use crate::voting::convening::nominations::NomineeNames;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::polls::Poll;
 use crate::voting::results::rulings::answers::list_answers;
 use crate::voting::results::rulings::{Ruling, RulingKind, RulingState, oversight};
 
@@ -234,12 +235,7 @@ fn list_capacities(
     poll: &Poll,
 ) -> Result<BTreeMap<AccountId, Vec<Capacity>>> {
     let community = &poll.row.community_id;
-    let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
-    let is_appointed_teller = |account: &AccountId| {
-        appointments
-            .iter()
-            .any(|(held, _)| held.role == Role::Teller && held.account_id == *account)
-    };
+    let tellers = poll_staff::list_accounts(ctx.conn, &poll.row.id, Role::Teller)?;
 
     let mut accounts: BTreeMap<AccountId, Vec<Capacity>> = BTreeMap::new();
     for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
@@ -247,7 +243,7 @@ fn list_capacities(
             Role::Chair => Capacity::Chair,
             Role::Supervisor => Capacity::Supervisor,
             Role::Member => Capacity::Colleague,
-            Role::Teller if is_appointed_teller(&row.membership.account_id) => Capacity::Colleague,
+            Role::Teller if tellers.contains(&row.membership.account_id) => Capacity::Colleague,
             Role::Teller | Role::Canvasser | Role::Auditor => continue,
         };
         accounts.entry(row.membership.account_id).or_default().push(capacity);
@@ -264,11 +260,8 @@ fn list_capacities(
 /// Whether anybody who could be using the account has an interest in the outcome.
 fn has_conflict(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
     let person = person.with_all_links();
-    match polls::check_person_has_no_conflict(ctx, poll, &person) {
-        Ok(()) => NomineeNames::load(ctx, poll)?.may_include(ctx, poll, &person),
-        Err(Error::Refused(_)) => Ok(true),
-        Err(error) => Err(error),
-    }
+    Ok(!is_impartial(ctx, poll, &person)?
+        || NomineeNames::load(ctx, poll)?.may_include(ctx, poll, &person)?)
 }
 
 /// Lists who voided a ballot or upheld an objection that casts doubt on the result.

@@ -12,18 +12,11 @@ use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::base::prelude::*;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::signed_result::{SignedResult, Tie};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::counting::{self, Version};
 use crate::voting::results::ties::lot::is_undrawn;
 use crate::voting::results::ties::second_round::{SecondRound, check_result_published};
 use crate::{CommunityAccess, reactions};
-
-/// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
-/// not need a re-vote.
-fn find_seat_tie(result: SignedResult) -> Option<Tie> {
-    result.into_election()?.readings.by_rule.ties.into_iter().find(|tie| tie.seats > 0)
-}
 
 /// Whether the poll is a re-vote on a tie that a recount or an annulment has since changed or
 /// removed, or a further round of such a re-vote.
@@ -34,7 +27,7 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
         return Ok(true);
     }
 
-    let Some(tie) = find_seat_tie(counting::certified_result(ctx, first_round)?.result) else {
+    let Some(tie) = counting::certified_result(ctx, first_round)?.result.find_seat_tie() else {
         return Ok(true);
     };
 
@@ -47,7 +40,7 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
     }
 
     let original = counting::load_result(ctx, first_round, Version::Original)?.result;
-    Ok(find_seat_tie(original) != Some(tie))
+    Ok(original.find_seat_tie() != Some(tie))
 }
 
 /// Lists the re-votes on the poll's current tie.
@@ -70,7 +63,7 @@ fn are_all_cancelled(revotes: &[Poll]) -> bool {
 pub(crate) fn awaits_tie_break(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let id = &poll.row.id;
     if poll.election().is_none()
-        || find_seat_tie(counting::certified_result(ctx, id)?.result).is_none()
+        || counting::certified_result(ctx, id)?.result.find_seat_tie().is_none()
         || is_outdated_revote(ctx, poll)?
     {
         return Ok(false);
@@ -103,7 +96,9 @@ pub fn create_revote(
 ) -> Result<Poll> {
     check_result_published(tied_poll)?;
     let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;
-    let tie = find_seat_tie(counting::certified_result(ctx, &tied_poll.row.id)?.result)
+    let tie = counting::certified_result(ctx, &tied_poll.row.id)?
+        .result
+        .find_seat_tie()
         .ok_or(Refusal::NoTie)?;
     if is_outdated_revote(ctx, tied_poll)? {
         return Err(Refusal::NoTie.into());
