@@ -2,11 +2,9 @@
 
 use diesel::dsl::sql;
 use diesel::sql_types::Bool;
-use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
-use crate::voting::poll::ids_in_phases;
+use crate::ids::{OwnerId, PollId, VoterRequestId};
 use crate::voting::slip_delivery::is_delivered_sql;
 use crate::voting::voter::{VoterSummary, poll_voters};
 use crate::{Connection, Result, Timestamp, column_enum, table};
@@ -112,15 +110,6 @@ pub fn list_in_range(
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
     let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));
     rows.order((voter_requests::asked_at, voter_requests::id)).load(conn)
-}
-
-/// The ids of a community's polls that are in one of these states.
-pub fn list_polls(
-    conn: &mut Connection,
-    community: &CommunityId,
-    states: &[Phase],
-) -> Result<Vec<PollId>> {
-    ids_in_phases(conn, community, states)
 }
 
 /// Returns the number and holders of each voter who has a request and matches `holder`. Only voters

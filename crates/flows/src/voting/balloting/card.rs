@@ -81,7 +81,11 @@ pub fn load_overview(
                 .flatten();
             let papers = match number {
                 Some(number) if access.has_permission(Permission::HandlePapers) => {
-                    load_voter_papers(ctx, access, &poll, number)?
+                    match paper::list_by_voter(ctx, access, &poll, number) {
+                        // The caller is not an appointed teller of this poll, or may not act as one.
+                        Err(Error::Refused(_)) => None,
+                        papers => Some(papers?),
+                    }
                 }
                 _ => None,
             };
@@ -106,18 +110,4 @@ pub fn load_overview(
         claims,
         polls: poll_statuses,
     })
-}
-
-/// Loads the voter's paper ballots. `None` if the caller is not an appointed teller of this poll,
-/// or may not act as one.
-fn load_voter_papers(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-    number: i64,
-) -> Result<Option<Vec<PaperSummary>>> {
-    match paper::list_by_voter(ctx, access, poll, number) {
-        Err(Error::Refused(_)) => Ok(None),
-        papers => papers.map(Some),
-    }
 }

@@ -148,7 +148,7 @@ fn find_delivery_concern(
         return Ok(None);
     }
 
-    let count = register::count_unreached_voters(ctx, reader, poll)?;
+    let count = register::count_unreached_voters(ctx, reader, poll, &[])?;
     let concern = if poll.phase() >= Phase::Counted {
         Concern::for_step(WarnedStep::File, Finding::Unreached(count))
     } else {

@@ -60,7 +60,10 @@ pub fn check_access(
         if !is_for_filing {
             paper::check_carrier(ctx, access, poll)?;
         }
-        hand_out_lists::check_folder(ctx, access, poll, folder)?;
+        let lists = hand_out_lists::list(ctx, poll)?;
+        if !lists.iter().any(|list| list.folder() == folder && access.may_work_in(&list.building)) {
+            return Err(Error::NotFound);
+        }
 
         poll.phase() >= Phase::Filed || operation == Operation::Remove && poll.phase() > Phase::Open
     } else if folder == BALLOT_BOX_FOLDER || folder == OFFLINE_FORMS_FOLDER {

@@ -51,7 +51,7 @@ impl Vote {
         if let Err(refusal) = self.owners.check_person(&check.owner.name, &check.owner.unit) {
             return Ok(Some(refusal));
         }
-        if !check_offer::accepts_method(rules.poll(), check.row.method) {
+        if !check_offer::accepts_method(rules.poll, check.row.method) {
             return Ok(Some(Refusal::CheckMethodBarred));
         }
         Ok(rules.is_barred(ctx, &check.row, self.number)?.then_some(Refusal::CheckWitnessBarred))

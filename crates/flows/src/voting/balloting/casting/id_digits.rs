@@ -9,14 +9,7 @@ use yepiao_store::voting::voter::{self, Voter};
 use crate::base::prelude::*;
 use crate::owners::rolls::{self, Owner, Unit};
 use crate::voting::balloting::casting::holders::parse_holder_keys;
-
-fn load_home_unit(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Unit> {
-    let list = voter::get_voter_list(ctx.conn, &voter.poll_id)?;
-    let Voter { building, stair, room, .. } = voter;
-    let address =
-        UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() };
-    rolls::get_unit(ctx, community, &list.roll_version_id, &address)
-}
+use crate::voting::balloting::opening::to_address;
 
 /// Loads the voter's living right holders from the unit to which the slip is delivered.
 fn load_holders(
@@ -25,7 +18,8 @@ fn load_holders(
     voter: &Voter,
 ) -> Result<Vec<Owner>> {
     let holder_keys = parse_holder_keys(voter)?;
-    let Unit { address, content } = load_home_unit(ctx, community, voter)?;
+    let version = voter::get_voter_list(ctx.conn, &voter.poll_id)?.roll_version_id;
+    let Unit { address, content } = rolls::get_unit(ctx, community, &version, &to_address(voter))?;
     let holders = content
         .owners
         .into_iter()

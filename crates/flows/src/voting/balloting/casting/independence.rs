@@ -97,7 +97,7 @@ struct WitnessKey {
 
 /// Applies the rules for witnesses to any number of voters, loading each staff member only once.
 pub(super) struct WitnessRules<'p> {
-    poll: &'p Poll,
+    pub(super) poll: &'p Poll,
     slips: SlipHandlers,
     histories: Histories,
     handlers: HashMap<AccountId, Person>,
@@ -114,10 +114,6 @@ impl<'p> WitnessRules<'p> {
             handlers: HashMap::new(),
             witnesses: HashMap::new(),
         })
-    }
-
-    pub(super) const fn poll(&self) -> &'p Poll {
-        self.poll
     }
 
     /// Whether a stored check is unusable for one of the loaded voters or, given `None`, for all.

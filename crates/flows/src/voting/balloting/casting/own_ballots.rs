@@ -8,7 +8,7 @@ use yepiao_assembly::english::describe_deadline;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::rules::Calendar;
 use yepiao_store::voting::voter::{self, Voter};
-use yepiao_store::voting::{ballot, poll, voter_request};
+use yepiao_store::voting::{ballot, poll};
 
 use crate::base::prelude::*;
 use crate::owners::pass::Owner;
@@ -34,7 +34,7 @@ pub(crate) fn list_for_owner(
     units: &[&UnitAddress],
 ) -> Result<Vec<BallotNote>> {
     let mut notes = Vec::new();
-    for id in voter_request::list_polls(ctx.conn, community, &SHOWN_PHASES)? {
+    for id in poll::ids_in_phases(ctx.conn, community, &SHOWN_PHASES)? {
         let poll = Poll::from_row(poll::by_id(ctx.conn, &id)?.ok_or(Error::NotFound)?)?;
         for unit in units {
             let Some(number) = voter::find_number(ctx.conn, &id, unit)? else { continue };

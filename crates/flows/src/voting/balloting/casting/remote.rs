@@ -159,13 +159,3 @@ fn check_last_four(
         id_digits::matches_last_four(ctx, &sent_slip.community, &sent_slip.voter, last_four)?;
     Ok(if is_match { Ok(()) } else { Err(Refusal::LastFourWrong) })
 }
-
-/// Consumes the one-time secret. Returns whether the secret was issued together with this slip's
-/// credential.
-pub(super) fn consume_release_secret(
-    ctx: &mut Context<'_>,
-    slip: &SlipId,
-    secret: &str,
-) -> Result<bool> {
-    Ok(release::consume(ctx.conn, &token::sha256_hex(secret), slip, ctx.now)?)
-}

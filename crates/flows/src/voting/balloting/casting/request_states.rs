@@ -9,7 +9,7 @@ use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::text_enum;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
-use yepiao_store::voting::{paper, poll_staff, slip_delivery, voter};
+use yepiao_store::voting::{paper, poll, poll_staff, slip_delivery, voter};
 
 use crate::CommunityAccess;
 use crate::accounts::buildings::normalize_buildings;
@@ -236,7 +236,7 @@ pub fn list_own(
     owner: &Owner,
 ) -> Result<Vec<RequestProgress>> {
     let mut own = Vec::new();
-    for id in voter_request::list_polls(ctx.conn, community, &SHOWN_PHASES)? {
+    for id in poll::ids_in_phases(ctx.conn, community, &SHOWN_PHASES)? {
         for (number, holders) in voter_request::list_requesters(ctx.conn, &id, &owner.holder)? {
             let holders: Vec<OwnerId> = column::from_json("poll_voters.holders", &holders)?;
             if !holders.contains(&owner.holder)

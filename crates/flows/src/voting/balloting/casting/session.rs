@@ -14,12 +14,12 @@ use yepiao_store::owners::identity_check;
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request::{self, RequestKind};
-use yepiao_store::voting::{ballot, log as rows, slip};
+use yepiao_store::voting::{ballot, log as rows, release, slip};
 
 use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::identity_checks::VALID_FOR;
-use crate::voting::balloting::casting::{CastingPoll, challenge, holders, own_ballots, remote};
+use crate::voting::balloting::casting::{CastingPoll, challenge, holders, own_ballots};
 use crate::voting::balloting::enrolments;
 use crate::voting::balloting::opening::slips::{self, SlipLookup};
 use crate::voting::balloting::opening::{slip_origins, voters};
@@ -209,8 +209,8 @@ pub fn begin(
     };
 
     let is_identified = match release {
-        Some(release) if !owners.has_changed() => {
-            remote::consume_release_secret(ctx, &slip_id, release)?
+        Some(secret) if !owners.has_changed() => {
+            release::consume(ctx.conn, &token::sha256_hex(secret), &slip_id, ctx.now)?
         }
         _ => false,
     };

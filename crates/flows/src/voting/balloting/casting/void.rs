@@ -4,7 +4,7 @@
 
 use yepiao_assembly::message::kind::Kind;
 use yepiao_election::log::leaf::Entry;
-use yepiao_store::voting::voter;
+use yepiao_store::voting::{log as logs, voter};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
@@ -34,8 +34,8 @@ pub fn void(
     // Lock the log first, so that the voter's counted ballot cannot change between finding and
     // voiding it.
     let mut writer = log::Writer::lock(ctx, id)?;
-    let ballot_index =
-        log::counted_ballot_index(ctx, id, &credential)?.ok_or(Refusal::NothingToVoid)?;
+    let counted = logs::participation(ctx.conn, id, &credential)?.and_then(|row| row.ballot_idx);
+    let ballot_index = u64::try_from(counted.ok_or(Refusal::NothingToVoid)?)?;
     // Refuse after voting has ended. The log still accepts entries while it waits for envelopes,
     // but nobody can vote.
     if paper::closing::envelope_deadline(ctx, poll)?.is_some() {

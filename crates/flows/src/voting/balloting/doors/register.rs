@@ -50,16 +50,6 @@ fn load_paper_handouts(
     Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
 }
 
-/// Counts the voters in the reader's buildings who have no recorded delivery. Those who took part
-/// clearly had their slip, but are left out only once the reader may know about them.
-pub(crate) fn count_unreached_voters(
-    ctx: &mut Context<'_>,
-    reader: Option<&CommunityAccess>,
-    poll: &Poll,
-) -> Result<usize> {
-    count_unreached(ctx, reader, poll, &[])
-}
-
 /// Like [`count_unreached_voters`], without the unknown owners in a paper-only poll, who cannot be
 /// given a ballot. These are the homes with [`Mark::Undelivered`](super::homes::Mark).
 pub(crate) fn count_due_deliveries(
@@ -67,15 +57,13 @@ pub(crate) fn count_due_deliveries(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<usize> {
-    count_unreached(
-        ctx,
-        Some(access),
-        poll,
-        if poll.is_paper_only() { &unknown::LABELS } else { &[] },
-    )
+    let skipped_names: &[&str] = if poll.is_paper_only() { &unknown::LABELS } else { &[] };
+    count_unreached_voters(ctx, Some(access), poll, skipped_names)
 }
 
-fn count_unreached(
+/// Counts the voters in the reader's buildings who have no recorded delivery. Those who took part
+/// clearly had their slip, but are left out only once the reader may know about them.
+pub(crate) fn count_unreached_voters(
     ctx: &mut Context<'_>,
     reader: Option<&CommunityAccess>,
     poll: &Poll,

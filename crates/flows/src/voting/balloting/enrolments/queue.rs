@@ -52,7 +52,8 @@ pub struct Queue {
 /// Loads the queue that the caller can work on. It reads every registration that could be valid,
 /// because an approval can lapse without any change to it.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
-    let mut standings = load_recent(ctx, access.community())?;
+    let recent = enrolment::list_recent(ctx.conn, access.community(), ctx.now - VALID_FOR)?;
+    let mut standings = standing::load_with_claims(ctx, access.community(), recent)?;
     standings.sort_by_key(find_start_of_wait);
 
     let mut queue = Queue::default();
@@ -125,11 +126,6 @@ fn has_photo(ctx: &mut Context<'_>, standing: &Standing) -> Result<bool> {
 
 fn find_start_of_wait(standing: &Standing) -> Timestamp {
     standing.enrolment.sent_at.unwrap_or(standing.claim.created_at)
-}
-
-fn load_recent(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Standing>> {
-    let rows = enrolment::list_recent(ctx.conn, community, ctx.now - VALID_FOR)?;
-    standing::load_with_claims(ctx, community, rows)
 }
 
 struct Applicant {

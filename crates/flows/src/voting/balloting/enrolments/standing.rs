@@ -135,17 +135,7 @@ pub fn load(ctx: &mut Context<'_>, claim: &Claim) -> Result<Standing> {
     standings?.pop().or_inconsistent(&claim.id, "has no standing")
 }
 
-/// Loads those of these claims that enrol a phone.
-pub(crate) fn load_by_ids(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    ids: &[&ClaimId],
-) -> Result<Vec<Standing>> {
-    let rows = enrolment::list_with_way(ctx.conn, ids)?;
-    load_with_claims(ctx, community, rows)
-}
-
-pub(super) fn load_with_claims(
+pub(crate) fn load_with_claims(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     rows: Vec<Enrolment>,

@@ -116,7 +116,10 @@ fn find_deliverer(
 
     let deliverer = named.unwrap_or_else(|| caller.clone());
     if deliverer != *caller {
-        check_may_deliver(ctx, access, &deliverer)?;
+        let held = membership::list_in_community(ctx.conn, access.community(), &deliverer)?;
+        if !held.iter().any(|row| roles::has_permission(row.role, Permission::DeliverSlips)) {
+            return Err(Refusal::Field { field: "by", reason: FieldError::Unknown }.into());
+        }
         polls::check_no_conflict(ctx, poll, &deliverer)?;
     }
     Ok(deliverer)
@@ -218,22 +221,6 @@ pub(crate) fn retract(
 /// result is counted, because canvassers often keep lists on paper and enter them later.
 pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
     poll.check_phase(Phase::Announced..=Phase::Closed)
-}
-
-/// Checks that an account belongs to staff of this community with a role that delivers slips.
-fn check_may_deliver(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    account: &AccountId,
-) -> Result<()> {
-    let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
-    let is_allowed =
-        memberships.iter().any(|row| roles::has_permission(row.role, Permission::DeliverSlips));
-    if is_allowed {
-        Ok(())
-    } else {
-        Err(Refusal::Field { field: "by", reason: FieldError::Unknown }.into())
-    }
 }
 
 /// The slips and delivery records of a range of voters.

@@ -165,7 +165,15 @@ pub fn issue(
     let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
-    let selected_voters = select_voters(ctx, access.community(), id, recipients)?;
+    let selected_voters = match recipients {
+        Recipients::Building { building, stair } => {
+            let filter = VoterFilter { building: Some(building), stair, ..VoterFilter::default() };
+            select_building_voters(ctx, access.community(), id, &filter)?
+        }
+        Recipients::Voters { list, reissue } => {
+            select_listed_voters(ctx, access.community(), id, &list, reissue)?
+        }
+    };
     let from_stock_count = selected_voters.iter().filter(|(_, chosen)| chosen.is_none()).count();
     let limit =
         i64::try_from(from_stock_count.saturating_add(selected_voters.len())).unwrap_or(i64::MAX);
@@ -206,24 +214,6 @@ pub fn issue(
     Ok(issued)
 }
 
-/// The selected voters, each with the paper that the teller chose, if any.
-fn select_voters(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    poll: &PollId,
-    recipients: Recipients,
-) -> Result<Vec<(Voter, Option<Paper>)>> {
-    match recipients {
-        Recipients::Building { building, stair } => {
-            let filter = VoterFilter { building: Some(building), stair, ..VoterFilter::default() };
-            select_building_voters(ctx, community, poll, &filter)
-        }
-        Recipients::Voters { list, reissue } => {
-            select_listed_voters(ctx, community, poll, &list, reissue)
-        }
-    }
-}
-
 fn select_building_voters(
     ctx: &mut Context<'_>,
     community: &CommunityId,
@@ -250,6 +240,7 @@ fn select_building_voters(
     Ok(selected_voters)
 }
 
+/// The listed voters, each with the paper that the teller chose, if any.
 fn select_listed_voters(
     ctx: &mut Context<'_>,
     community: &CommunityId,

@@ -50,17 +50,6 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<HandOutList>> {
     memos::read(ctx, poll)
 }
 
-/// Checks that a folder belongs to a list in one of the caller's buildings.
-pub(crate) fn check_folder(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-    folder: &str,
-) -> Result<()> {
-    let is_own = |list: &HandOutList| list.folder() == folder && access.may_work_in(&list.building);
-    if list(ctx, poll)?.iter().any(is_own) { Ok(()) } else { Err(Error::NotFound) }
-}
-
 /// Where the delivery register finds the evidence for a hand-out.
 #[derive(Clone, Copy)]
 pub struct Citation {

@@ -57,18 +57,6 @@ const SERIAL_COLUMN: &str = "papers.serial";
 /// the count in a large community.
 const MAX_ACTS: usize = 20_000;
 
-/// Checks that the caller was appointed to one of these roles for this poll. Also checks that no
-/// conflict of interest has arisen since the appointment.
-fn check_appointed(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-    roles: &[Role],
-) -> Result<Person> {
-    access.check_appointed(ctx, &poll.row.id, roles)?;
-    identify_caller(ctx, access, poll)
-}
-
 /// Checks that the caller is a teller of this poll or the chair, who stands in if a teller stalls.
 pub(crate) fn check_teller_or_chair(
     ctx: &mut Context<'_>,
@@ -82,6 +70,7 @@ pub(crate) fn check_teller_or_chair(
     }
 }
 
+/// Refuses a caller whose conflict of interest may have arisen since the appointment.
 fn identify_caller(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Person> {
     let account = &access.caller().account;
     check_no_conflict(ctx, poll, account)?;
@@ -94,7 +83,8 @@ pub(crate) fn check_teller(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Person> {
-    check_appointed(ctx, access, poll, &[Role::Teller])
+    access.check_appointed(ctx, &poll.row.id, &[Role::Teller])?;
+    identify_caller(ctx, access, poll)
 }
 
 /// Checks that the caller is a teller or canvasser of this poll.
@@ -103,7 +93,8 @@ pub(crate) fn check_carrier(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Person> {
-    check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])
+    access.check_appointed(ctx, &poll.row.id, &[Role::Teller, Role::Canvasser])?;
+    identify_caller(ctx, access, poll)
 }
 
 /// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot

@@ -104,16 +104,6 @@ pub fn leaf(ctx: &mut Context<'_>, poll: &PollId, idx: i64) -> Result<Leaf, Erro
     Ok(Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?)
 }
 
-/// Returns the leaf index of the voter's currently counted electronic ballot, if any.
-pub(crate) fn counted_ballot_index(
-    ctx: &mut Context<'_>,
-    poll: &PollId,
-    credential: &str,
-) -> Result<Option<u64>, Error> {
-    let participation = log::participation(ctx.conn, poll, credential)?;
-    participation.and_then(|participation| participation.ballot_idx).map(to_u64).transpose()
-}
-
 /// Converts a log index or size to the database's integer type.
 #[track_caller]
 fn to_i64(value: u64) -> Result<i64, Error> {

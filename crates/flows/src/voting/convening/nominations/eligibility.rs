@@ -116,16 +116,6 @@ pub(super) fn derive_name_key(
     ctx.vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], name)
 }
 
-fn derive_key(
-    ctx: &Context<'_>,
-    community: &CommunityId,
-    unit: &OwnedUnit,
-    holder: &Holder,
-) -> OwnerId {
-    let by_name = || derive_name_key(ctx, community, &unit.address, &holder.name);
-    holder.identity.as_ref().map_or_else(by_name, OwnerId::new)
-}
-
 /// Returns the holding of the unit's owner who has this holder key.
 pub(super) fn find_holding_by_key(
     ctx: &Context<'_>,
@@ -133,7 +123,10 @@ pub(super) fn find_holding_by_key(
     unit: &OwnedUnit,
     key: &OwnerId,
 ) -> Option<Holding> {
-    let has_key = |holder: &&Holder| derive_key(ctx, community, unit, holder) == *key;
+    let has_key = |holder: &&Holder| {
+        let by_name = || derive_name_key(ctx, community, &unit.address, &holder.name);
+        holder.identity.as_ref().map_or_else(by_name, OwnerId::new) == *key
+    };
     unit.holders.iter().find(has_key).map(|holder| unit.to_holding(holder))
 }
 

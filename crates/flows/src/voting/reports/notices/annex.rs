@@ -137,7 +137,8 @@ fn complete_result(
     };
 
     let strikes = counting::list_effective_strikes(ctx, poll)?;
-    let ranking_remark = counting::load_public_decision(ctx, poll)?
+    let ranking_remark = counting::certified_result(ctx, &poll.row.id)?
+        .public_decision(ctx)?
         .and_then(|decision| explain_ranking(&decision, poll, &strikes));
 
     Ok(ResultFigures {

@@ -11,8 +11,8 @@ use yepiao_store::voting::log as logs;
 use crate::base::prelude::*;
 use crate::voting::convening::log::{self, Purpose};
 use crate::voting::convening::polls::{self, Poll};
+use crate::voting::results::counting::list_effective_strikes;
 use crate::voting::results::counting::source::RecordSource;
-use crate::voting::results::counting::{certified_result, list_effective_strikes};
 use crate::write_error;
 
 impl From<PublishError> for Error {
@@ -41,12 +41,6 @@ pub fn check_areas_are_public(ctx: &mut Context<'_>, id: &PollId) -> Result<()> 
         Edition::Full => Ok(()),
         Edition::Public => Err(Refusal::FullRecordOnly.into()),
     }
-}
-
-/// Returns a counted poll's current result in head counts, or `None` if the public gets the full
-/// edition.
-pub fn load_public_decision(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<PublicDecision>> {
-    certified_result(ctx, &poll.row.id)?.public_decision(ctx)
 }
 
 /// Says for each item whether its head counts alone prove its outcome.

@@ -13,7 +13,8 @@ pub fn admit_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId)
     polls::load(ctx, access, id)?;
     current_record_stage(ctx, id, Version::Current)?;
 
-    log_download(ctx, access, id, "full-record.zip")
+    let details = [("file", "full-record.zip".into())];
+    audit::record_in_community(ctx, access, Action::FullRecordDownloaded, id, &details)
 }
 
 /// Returns the poll whose full record the holder of a trustee's link may download, and logs that.
@@ -41,16 +42,7 @@ pub fn read_certificate(
     polls::load(ctx, access, id)?;
     let certificate = load_result(ctx, id, version)?.certificate;
 
-    log_download(ctx, access, id, "certificate.jws")?;
+    let details = [("file", "certificate.jws".into())];
+    audit::record_in_community(ctx, access, Action::FullRecordDownloaded, id, &details)?;
     Ok(certificate)
-}
-
-fn log_download(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    id: &PollId,
-    file: &str,
-) -> Result<()> {
-    let details = [("file", file.into())];
-    audit::record_in_community(ctx, access, Action::FullRecordDownloaded, id, &details)
 }

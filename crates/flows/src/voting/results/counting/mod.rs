@@ -40,9 +40,7 @@ pub(crate) use bundle::parse_results;
 pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
 pub use corrections::{Version, save_corrected_record};
 pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
-pub use editions::{
-    check_areas_are_public, list_area_checks, load_public_decision, public_edition,
-};
+pub use editions::{check_areas_are_public, list_area_checks, public_edition};
 pub(crate) use editions::{digest_sheet, record_format};
 pub(crate) use logged_facts::{append_facts, read_facts};
 pub use misdated::{declare_misdated, list_misdated};

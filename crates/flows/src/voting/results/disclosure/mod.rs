@@ -45,18 +45,14 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
 /// Like [`load`], for readers of this edition. The public one has the same warnings, but no areas.
 pub fn load_edition(ctx: &mut Context<'_>, poll: &Poll, edition: Edition) -> Result<Disclosure> {
     let facts = load_facts(ctx, poll)?;
-    let mut disclosure = assess_for_edition(ctx, poll, facts, edition)?;
+    let mut disclosure = assess(ctx, poll, facts, edition)?;
     let lines = unsigned::list_lines(ctx, poll, &disclosure.facts)?;
     disclosure.add_lines(lines);
     Ok(disclosure)
 }
 
 /// Works out what these facts would mean for a poll's current result.
-pub(crate) fn assess(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result<Disclosure> {
-    assess_for_edition(ctx, poll, facts, Edition::Full)
-}
-
-fn assess_for_edition(
+pub(crate) fn assess(
     ctx: &mut Context<'_>,
     poll: &Poll,
     facts: Facts,

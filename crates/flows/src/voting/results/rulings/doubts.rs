@@ -1,6 +1,7 @@
 //! Finds the doubts that keep a result from becoming final, and the rulings that settle them.
 
 use yepiao_election::disclosure::{Doubt, Facts, Stands};
+use yepiao_election::record::Edition;
 use yepiao_store::text_enum;
 
 use crate::voting::balloting::findings::{self, Upheld};
@@ -77,7 +78,7 @@ impl Dispute {
 }
 
 fn list_contested(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result<Vec<usize>> {
-    let items = disclosure::assess(ctx, poll, facts)?.items;
+    let items = disclosure::assess(ctx, poll, facts, Edition::Full)?.items;
     let mut positions = poll.list_items_in_force();
     positions.retain(|position| items.get(*position).is_some_and(|item| item.contested));
     Ok(positions)

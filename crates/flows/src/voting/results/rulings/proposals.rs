@@ -37,7 +37,9 @@ pub fn propose(
     let caller = &access.caller().account;
     let proposal = validate(proposal)?;
     let dispute = Dispute::load(ctx, poll)?;
-    check_possible(ctx, poll, &dispute, &proposal)?;
+    if !list_options(ctx, poll, &dispute)?.iter().any(|option| option.allows(&proposal)) {
+        return Err(Refusal::RulingNotPossible.into());
+    }
 
     let requirement = Requirement::of(proposal.kind, proposal.revokes, &dispute.rulings);
     let proposed_by = Panel::load(ctx, poll)?.admit(caller, requirement)?.clone();
@@ -106,19 +108,6 @@ fn validate(mut proposal: Proposal) -> Result<Proposal> {
         *number = fields::line("order/number", number, MAX_ORDER_FIELD_LEN)?;
     }
     Ok(proposal)
-}
-
-/// Checks that the poll's state allows a ruling.
-fn check_possible(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    dispute: &Dispute,
-    proposal: &Proposal,
-) -> Result<()> {
-    if !list_options(ctx, poll, dispute)?.iter().any(|option| option.allows(proposal)) {
-        return Err(Refusal::RulingNotPossible.into());
-    }
-    Ok(())
 }
 
 pub(super) fn check_confirmer(

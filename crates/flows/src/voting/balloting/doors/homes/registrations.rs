@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use yepiao_store::owners::claim::{self, RejectionReason};
 use yepiao_store::owners::enrolment::Way;
-use yepiao_store::owners::identity_check;
+use yepiao_store::owners::{enrolment, identity_check};
 
 use crate::base::prelude::*;
 use crate::owners::claims;
@@ -83,7 +83,8 @@ pub(super) fn add_to_homes(ctx: &mut Context<'_>, poll: &Poll, homes: &mut [Home
     let mut by_unit: HashMap<UnitAddress, Vec<Registration>> = HashMap::new();
     let mut by_holder: HashMap<OwnerId, Vec<Registration>> = HashMap::new();
     let ids: Vec<&ClaimId> = ids.iter().collect();
-    for standing in standing::load_by_ids(ctx, community, &ids)? {
+    let enrolments = enrolment::list_with_way(ctx.conn, &ids)?;
+    for standing in standing::load_with_claims(ctx, community, enrolments)? {
         let registration = Registration::of_standing(poll, &standing);
         if let Some(check) = standing.checks.iter().find(|check| check.is_valid()) {
             by_holder.entry(check.row.holder.clone()).or_default().push(registration.clone());
