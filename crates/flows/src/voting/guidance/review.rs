@@ -457,8 +457,7 @@ fn find_period_concern(
         return Ok(None);
     };
 
-    let is_waived =
-        poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
+    let is_waived = poll.find_waiver(LegalPeriod::Notice).is_some();
     let finding = Finding::PeriodsOverlap {
         kind,
         last_day,

@@ -40,16 +40,6 @@ pub struct RegisterRow {
     pub is_recipient_uncertain: bool,
 }
 
-/// Returns when and by which account each voter was handed a paper. It must not show returned
-/// papers, as they reveal who voted.
-fn load_paper_handouts(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-) -> Result<HashMap<i64, (Timestamp, AccountId)>> {
-    let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
-    Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
-}
-
 /// Like [`count_unreached_voters`], without the unknown owners in a paper-only poll, who cannot be
 /// given a ballot. These are the homes with [`Mark::Undelivered`](super::homes::Mark).
 pub(crate) fn count_due_deliveries(
@@ -117,7 +107,10 @@ pub fn read(
     let households = super::list(ctx, access, poll, filter)?;
     let notices = DeliveryNotices::read(ctx, poll)?;
     let rule = photos::read_rule(ctx, poll)?;
-    let papers = load_paper_handouts(ctx, poll)?;
+    // The register shows only hand-outs, because returned papers would reveal who voted.
+    let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
+    let papers: HashMap<i64, (Timestamp, AccountId)> =
+        papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect();
     let citations = hand_out_lists::load_citations(ctx, poll)?;
     let uncertain = list_uncertain_recipients(ctx, poll)?;
     let accounts: BTreeSet<&AccountId> = papers.values().map(|(_, account)| account).collect();

@@ -108,10 +108,8 @@ impl CeremonyState {
 
 /// The state of a poll's key ceremony; `None` if no trustees are appointed.
 pub fn load_ceremony_state(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<CeremonyState>> {
-    match trustee::find_ceremony(ctx.conn, poll)? {
-        Some(ceremony) => Ok(Some(CeremonyState::load(ctx, ceremony)?)),
-        None => Ok(None),
-    }
+    let ceremony = trustee::find_ceremony(ctx.conn, poll)?;
+    ceremony.map(|ceremony| CeremonyState::load(ctx, ceremony)).transpose()
 }
 
 /// Refuses once the opening is prepared: trustees and keys are then fixed.

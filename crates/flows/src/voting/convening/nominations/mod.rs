@@ -74,7 +74,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::rolls;
-use crate::voting::convening::polls::{self, LockedPoll, NewRemoval, Poll};
+use crate::voting::convening::polls::{self, LockedPoll, Poll};
 
 const CONTENT_COLUMN: &str = "nominations.content";
 
@@ -393,9 +393,7 @@ fn remove_withdrawn_candidate(
     if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == candidate) {
         return Ok(());
     }
-    let removal =
-        NewRemoval { candidate, cause: StrikeCause::Withdrew, reason: None, recorded_by: None };
-    polls::remove_candidate(ctx, poll, removal)
+    polls::remove_candidate(ctx, poll, candidate, StrikeCause::Withdrew, None, None)
 }
 
 /// Marks all candidates who withdrew as removed from the ballot. This is needed because older

@@ -90,12 +90,8 @@ pub(crate) fn find(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Contac
 
 /// Copies the contact of one poll, if it was set, to another.
 pub(crate) fn copy_contact(ctx: &mut Context<'_>, source: &PollId, target: &PollId) -> Result<()> {
-    match poll_contact::find(ctx.conn, source)? {
-        Some(row) => {
-            Ok(poll_contact::set(ctx.conn, &PollContact { poll_id: target.to_owned(), ..row })?)
-        }
-        None => Ok(()),
-    }
+    let Some(row) = poll_contact::find(ctx.conn, source)? else { return Ok(()) };
+    Ok(poll_contact::set(ctx.conn, &PollContact { poll_id: target.to_owned(), ..row })?)
 }
 
 /// Sets or replaces the contact details that are shown to owners.

@@ -101,15 +101,13 @@ pub(crate) use steps::{
 pub use steps::{
     cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,
 };
-pub(crate) use strikes::{
-    NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
-};
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
+pub(crate) use strikes::{log_pending_removals, mark_removed_candidates, remove_candidate};
 pub use time::Announcement;
 pub(crate) use time::take_time;
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
-    Act, Action, Actor, Course, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords,
+    Act, Action, Actor, Course, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords, Override,
     PeriodDates, PeriodEvidence,
 };
 use yepiao_assembly::meaning::PollMeaning;
@@ -252,6 +250,11 @@ impl Poll {
     /// Whether `period` is the current legal period and its notice is not yet posted in all places.
     pub fn lacks_photos(&self, period: LegalPeriod) -> bool {
         self.notice.as_ref().is_some_and(|notice| notice.lacks_photos(period))
+    }
+
+    /// The chair's latest waiver of this legal period.
+    pub(crate) fn find_waiver(&self, period: LegalPeriod) -> Option<&Override> {
+        self.course.overrides().iter().rfind(|waiver| waiver.period == period)
     }
 
     /// The end of a legal period that has begun. `None` if it cannot be computed, or its notice is

@@ -126,8 +126,7 @@ pub(crate) struct LateNotice {
 impl Poll {
     /// Returns the notice's dates if it is late and the chair has not waived the notice period.
     pub(crate) fn find_late_notice(&self, now: Timestamp) -> Option<LateNotice> {
-        let is_waived =
-            self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
+        let is_waived = self.find_waiver(LegalPeriod::Notice).is_some();
         let meeting =
             self.announcement().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
 

@@ -128,8 +128,7 @@ pub(crate) fn load_finalize_action(ctx: &mut Context<'_>, poll: &Poll) -> Result
 /// if all objections are answered. `None` if the date cannot be computed or the chair waived the
 /// period.
 pub fn objection_deadline(poll: &Poll) -> Option<Timestamp> {
-    let is_waived =
-        poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::ResultComment);
+    let is_waived = poll.find_waiver(LegalPeriod::ResultComment).is_some();
     if is_waived { None } else { poll.period_end(LegalPeriod::ResultComment) }
 }
 

@@ -24,19 +24,6 @@ pub struct RemovedCandidate {
     pub log_index: Option<i64>,
 }
 
-/// The input for removing a candidate from the ballot.
-pub(crate) struct NewRemoval<'s> {
-    /// The candidate's position in the published list.
-    pub(crate) candidate: usize,
-    /// The category of the reason for the removal.
-    pub(crate) cause: StrikeCause,
-    /// The public reason. Required unless the candidate withdraws.
-    pub(crate) reason: Option<&'s str>,
-    /// Account and title of the staff member who records the removal; `None` if the candidate did
-    /// it.
-    pub(crate) recorded_by: Option<(&'s AccountId, String)>,
-}
-
 /// The removed candidates of a poll, in the published order.
 pub(super) fn list_removed_candidates(
     ctx: &mut Context<'_>,
@@ -62,15 +49,21 @@ pub fn remove_candidate_by_chair(
     let account = &access.caller().account;
     let name = poll.identify(ctx, account)?.name().to_owned();
     let recorded_by = Some((account, poll.origin.convener.name_chair(&name)));
-    remove_candidate(ctx, poll, NewRemoval { candidate, cause, reason, recorded_by })
+    remove_candidate(ctx, poll, candidate, cause, reason, recorded_by)
 }
 
 /// Removes a candidate from the ballot. This is allowed only until voting ends, because somebody
 /// who knows the totals could choose the winners this way.
+///
+/// `candidate` is a position in the published list. `recorded_by` has the account and title of a
+/// staff member, or is `None` if the candidate acts. Only a withdrawal needs no public `reason`.
 pub(crate) fn remove_candidate(
     ctx: &mut Context<'_>,
     poll: &LockedPoll,
-    new: NewRemoval<'_>,
+    candidate: usize,
+    cause: StrikeCause,
+    reason: Option<&str>,
+    recorded_by: Option<(&AccountId, String)>,
 ) -> Result<()> {
     poll.check_phase(Phase::Announced..)?;
     if poll.are_totals_knowable() || poll.find_missed_start(ctx)?.is_some() {
@@ -82,23 +75,21 @@ pub(crate) fn remove_candidate(
         AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
     });
     let (item, labels) = election.ok_or(Refusal::NothingToElect)?;
-    let name = labels.get(new.candidate).ok_or(Error::NotFound)?;
-    if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == new.candidate) {
+    let name = labels.get(candidate).ok_or(Error::NotFound)?;
+    if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == candidate) {
         return Err(Refusal::StruckAlready.into());
     }
 
-    let reason = new.reason.map(|reason| fields::line("reason", reason, MAX_REASON)).transpose()?;
-    if reason.is_none() && new.cause != StrikeCause::Withdrew {
+    let reason = reason.map(|reason| fields::line("reason", reason, MAX_REASON)).transpose()?;
+    if reason.is_none() && cause != StrikeCause::Withdrew {
         return Err(Refusal::Field { field: "reason", reason: FieldError::Empty }.into());
     }
 
-    let account = new.recorded_by.as_ref().map(|(account, _)| *account);
-    let authority =
-        new.recorded_by.as_ref().map_or_else(|| name.clone(), |(_, title)| title.clone());
-    let strike =
-        Strike::new(&poll.row.id, (item, new.candidate), name, (new.cause, reason), authority);
+    let (account, title) = recorded_by.unzip();
+    let authority = title.unwrap_or_else(|| name.clone());
+    let strike = Strike::new(&poll.row.id, (item, candidate), name, (cause, reason), authority);
 
-    let candidate = i64::try_from(new.candidate).map_err(|_| Error::NotFound)?;
+    let candidate = i64::try_from(candidate).map_err(|_| Error::NotFound)?;
     let document = strike.to_bytes().or_corrupt("candidate_strikes.document")?;
     let row = Row {
         poll_id: poll.row.id.clone(),

@@ -14,14 +14,13 @@ use crate::voting::results::periods::{self, ActualPeriod};
 /// Lists the waived periods that were in fact too short. A waiver alone does not show this, because
 /// the chair may have repeated the period or extended the voting afterwards.
 pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ShortPeriod>> {
-    let waivers = poll.course.overrides();
-    if waivers.is_empty() {
+    if poll.course.overrides().is_empty() {
         return Ok(Vec::new());
     }
 
     let mut short_periods = Vec::new();
     for actual in periods::list(ctx, poll)? {
-        if let Some(waiver) = waivers.iter().rfind(|waiver| waiver.period == actual.period) {
+        if let Some(waiver) = poll.find_waiver(actual.period) {
             short_periods.extend(check_length(poll, &actual, waiver)?);
         }
     }
@@ -31,8 +30,7 @@ pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ShortPeriod
 /// Warns if the notice period was waived and no posting was recorded. The law requires the notice
 /// on the boards, but all that is known then is how long it was online.
 pub(super) fn find_unproven_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Addendum>> {
-    let waivers = poll.course.overrides();
-    let Some(waiver) = waivers.iter().rfind(|waiver| waiver.period == LegalPeriod::Notice) else {
+    let Some(waiver) = poll.find_waiver(LegalPeriod::Notice) else {
         return Ok(None);
     };
 
