@@ -148,7 +148,7 @@ fn find_delivery_concern(
         return Ok(None);
     }
 
-    let count = register::count_unreached_voters(ctx, reader, poll)?;
+    let count = register::count_unreached_voters(ctx, reader, poll, &[])?;
     let concern = if poll.phase() >= Phase::Counted {
         Concern::for_step(WarnedStep::File, Finding::Unreached(count))
     } else {
@@ -457,8 +457,7 @@ fn find_period_concern(
         return Ok(None);
     };
 
-    let is_waived =
-        poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
+    let is_waived = poll.find_waiver(LegalPeriod::Notice).is_some();
     let finding = Finding::PeriodsOverlap {
         kind,
         last_day,

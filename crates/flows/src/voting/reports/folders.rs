@@ -36,15 +36,8 @@ pub fn check_access(
     operation: Operation,
 ) -> Result<()> {
     let require_permission = |view_permission, edit_permission| {
-        if access.has_permission(if operation == Operation::View {
-            view_permission
-        } else {
-            edit_permission
-        }) {
-            Ok(())
-        } else {
-            Err(Refusal::Forbidden)
-        }
+        let needed = if operation == Operation::View { view_permission } else { edit_permission };
+        access.has_permission(needed).ok_or(Refusal::Forbidden)
     };
 
     let is_locked = if let Some(id) = folder.strip_prefix(mandates::FOLDER_PREFIX) {
@@ -67,7 +60,10 @@ pub fn check_access(
         if !is_for_filing {
             paper::check_carrier(ctx, access, poll)?;
         }
-        hand_out_lists::check_folder(ctx, access, poll, folder)?;
+        let lists = hand_out_lists::list(ctx, poll)?;
+        if !lists.iter().any(|list| list.folder() == folder && access.may_work_in(&list.building)) {
+            return Err(Error::NotFound);
+        }
 
         poll.phase() >= Phase::Filed || operation == Operation::Remove && poll.phase() > Phase::Open
     } else if folder == BALLOT_BOX_FOLDER || folder == OFFLINE_FORMS_FOLDER {

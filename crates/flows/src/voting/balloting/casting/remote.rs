@@ -133,7 +133,7 @@ pub fn release(
     let secret = token::generate(ctx.rng);
     let row = CredentialSecret {
         id: token::sha256_hex(&secret),
-        slip_id: &sent_slip.slip,
+        slip_id: sent_slip.slip.clone(),
         expires_at: ctx.now + RELEASE_TTL,
     };
     release::add(ctx.conn, &row, ctx.now)?;
@@ -158,14 +158,4 @@ fn check_last_four(
     let is_match =
         id_digits::matches_last_four(ctx, &sent_slip.community, &sent_slip.voter, last_four)?;
     Ok(if is_match { Ok(()) } else { Err(Refusal::LastFourWrong) })
-}
-
-/// Consumes the one-time secret. Returns whether the secret was issued together with this slip's
-/// credential.
-pub(super) fn consume_release_secret(
-    ctx: &mut Context<'_>,
-    slip: &SlipId,
-    secret: &str,
-) -> Result<bool> {
-    Ok(release::consume(ctx.conn, &token::sha256_hex(secret), slip, ctx.now)?)
 }

@@ -9,7 +9,7 @@ use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::text_enum;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
-use yepiao_store::voting::{paper, poll_staff, slip_delivery, voter};
+use yepiao_store::voting::{paper, poll, poll_staff, slip_delivery, voter};
 
 use crate::CommunityAccess;
 use crate::accounts::buildings::normalize_buildings;
@@ -157,18 +157,13 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
 
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
-    let appointments = poll_staff::page(ctx.conn, id, StaffCursor::START, i64::MAX)?;
-    let is_appointed = |account: &AccountId| {
-        appointments
-            .iter()
-            .any(|(row, _)| row.role == Role::Canvasser && row.account_id == *account)
-    };
+    let appointed = poll_staff::list_accounts(ctx.conn, id, Role::Canvasser)?;
 
     let mut names = Vec::new();
     let mut buildings = Vec::new();
     for person in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
         if person.membership.role == Role::Canvasser
-            && (!needs_appointment || is_appointed(&person.membership.account_id))
+            && (!needs_appointment || appointed.contains(&person.membership.account_id))
         {
             buildings.extend(staff::parse_buildings(&person.membership.buildings)?);
             names.resize(buildings.len(), person.name);
@@ -241,7 +236,7 @@ pub fn list_own(
     owner: &Owner,
 ) -> Result<Vec<RequestProgress>> {
     let mut own = Vec::new();
-    for id in voter_request::list_polls(ctx.conn, community, &SHOWN_PHASES)? {
+    for id in poll::ids_in_phases(ctx.conn, community, &SHOWN_PHASES)? {
         for (number, holders) in voter_request::list_requesters(ctx.conn, &id, &owner.holder)? {
             let holders: Vec<OwnerId> = column::from_json("poll_voters.holders", &holders)?;
             if !holders.contains(&owner.holder)

@@ -14,12 +14,12 @@ use yepiao_store::owners::identity_check;
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request::{self, RequestKind};
-use yepiao_store::voting::{ballot, log as rows, slip};
+use yepiao_store::voting::{ballot, log as rows, release, slip};
 
 use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::identity_checks::VALID_FOR;
-use crate::voting::balloting::casting::{CastingPoll, challenge, holders, own_ballots, remote};
+use crate::voting::balloting::casting::{CastingPoll, challenge, holders, own_ballots};
 use crate::voting::balloting::enrolments;
 use crate::voting::balloting::opening::slips::{self, SlipLookup};
 use crate::voting::balloting::opening::{slip_origins, voters};
@@ -98,14 +98,8 @@ fn find_current_ballot(
     poll: &CastingPoll,
     credential: &str,
 ) -> Result<Option<CurrentBallot>> {
-    let Some(row) = rows::participation(ctx.conn, poll.poll_id(), credential)? else {
-        return Ok(None);
-    };
-    let Some((idx, on_paper)) =
-        row.paper_idx.map(|idx| (idx, true)).or(row.ballot_idx.map(|idx| (idx, false)))
-    else {
-        return Ok(None);
-    };
+    let row = rows::participation(ctx.conn, poll.poll_id(), credential)?;
+    let Some(idx) = row.and_then(|row| row.paper_idx.or(row.ballot_idx)) else { return Ok(None) };
 
     let leaf = log::leaf(ctx, poll.poll_id(), idx)?;
     let at = Timestamp::try_from(leaf.time)?;
@@ -113,7 +107,7 @@ fn find_current_ballot(
         Entry::Ballot { sha256, .. } => Some(sha256.to_base64()),
         _ => None,
     };
-    Ok(Some(CurrentBallot { on_paper, at, tracker }))
+    Ok(Some(CurrentBallot { on_paper: tracker.is_none(), at, tracker }))
 }
 
 /// A voter whose identity was confirmed. The session token is built from this data.
@@ -215,8 +209,8 @@ pub fn begin(
     };
 
     let is_identified = match release {
-        Some(release) if !owners.has_changed() => {
-            remote::consume_release_secret(ctx, &slip_id, release)?
+        Some(secret) if !owners.has_changed() => {
+            release::consume(ctx.conn, &token::sha256_hex(secret), &slip_id, ctx.now)?
         }
         _ => false,
     };

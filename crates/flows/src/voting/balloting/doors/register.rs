@@ -40,26 +40,6 @@ pub struct RegisterRow {
     pub is_recipient_uncertain: bool,
 }
 
-/// Returns when and by which account each voter was handed a paper. It must not show returned
-/// papers, as they reveal who voted.
-fn load_paper_handouts(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-) -> Result<HashMap<i64, (Timestamp, AccountId)>> {
-    let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
-    Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
-}
-
-/// Counts the voters in the reader's buildings who have no recorded delivery. Those who took part
-/// clearly had their slip, but are left out only once the reader may know about them.
-pub(crate) fn count_unreached_voters(
-    ctx: &mut Context<'_>,
-    reader: Option<&CommunityAccess>,
-    poll: &Poll,
-) -> Result<usize> {
-    count_unreached(ctx, reader, poll, &[])
-}
-
 /// Like [`count_unreached_voters`], without the unknown owners in a paper-only poll, who cannot be
 /// given a ballot. These are the homes with [`Mark::Undelivered`](super::homes::Mark).
 pub(crate) fn count_due_deliveries(
@@ -67,15 +47,13 @@ pub(crate) fn count_due_deliveries(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<usize> {
-    count_unreached(
-        ctx,
-        Some(access),
-        poll,
-        if poll.is_paper_only() { &unknown::LABELS } else { &[] },
-    )
+    let skipped_names: &[&str] = if poll.is_paper_only() { &unknown::LABELS } else { &[] };
+    count_unreached_voters(ctx, Some(access), poll, skipped_names)
 }
 
-fn count_unreached(
+/// Counts the voters in the reader's buildings who have no recorded delivery. Those who took part
+/// clearly had their slip, but are left out only once the reader may know about them.
+pub(crate) fn count_unreached_voters(
     ctx: &mut Context<'_>,
     reader: Option<&CommunityAccess>,
     poll: &Poll,
@@ -129,7 +107,10 @@ pub fn read(
     let households = super::list(ctx, access, poll, filter)?;
     let notices = DeliveryNotices::read(ctx, poll)?;
     let rule = photos::read_rule(ctx, poll)?;
-    let papers = load_paper_handouts(ctx, poll)?;
+    // The register shows only hand-outs, because returned papers would reveal who voted.
+    let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
+    let papers: HashMap<i64, (Timestamp, AccountId)> =
+        papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect();
     let citations = hand_out_lists::load_citations(ctx, poll)?;
     let uncertain = list_uncertain_recipients(ctx, poll)?;
     let accounts: BTreeSet<&AccountId> = papers.values().map(|(_, account)| account).collect();

@@ -20,6 +20,7 @@ mod saved_checkpoints;
 mod tests;
 mod writer;
 
+pub(crate) use batch::to_standing;
 pub use keys::{Purpose, signing_key};
 pub(crate) use keys::{generate_keys, load_secret, note_signer, save_secret};
 pub use proof::{head, leaves, prove_consistency, prove_inclusion};
@@ -101,16 +102,6 @@ pub fn leaf(ctx: &mut Context<'_>, poll: &PollId, idx: i64) -> Result<Leaf, Erro
     let row = log::leaf(ctx.conn, poll, idx)?
         .or_inconsistent(Entity::part(poll, "log entry", idx), "does not exist")?;
     Ok(Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?)
-}
-
-/// Returns the leaf index of the voter's currently counted electronic ballot, if any.
-pub(crate) fn counted_ballot_index(
-    ctx: &mut Context<'_>,
-    poll: &PollId,
-    credential: &str,
-) -> Result<Option<u64>, Error> {
-    let participation = log::participation(ctx.conn, poll, credential)?;
-    participation.and_then(|participation| participation.ballot_idx).map(to_u64).transpose()
 }
 
 /// Converts a log index or size to the database's integer type.

@@ -101,15 +101,13 @@ pub(crate) use steps::{
 pub use steps::{
     cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,
 };
-pub(crate) use strikes::{
-    NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
-};
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
+pub(crate) use strikes::{log_pending_removals, mark_removed_candidates, remove_candidate};
 pub use time::Announcement;
 pub(crate) use time::take_time;
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
-    Act, Action, Actor, Course, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords,
+    Act, Action, Actor, Course, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords, Override,
     PeriodDates, PeriodEvidence,
 };
 use yepiao_assembly::meaning::PollMeaning;
@@ -199,12 +197,6 @@ impl Poll {
             rules = community_rules::parse_rules(&row.rules)?;
         }
 
-        let candidates: Option<Vec<Candidate>> = row
-            .candidates
-            .as_deref()
-            .map(|text| column::from_json("polls.candidates", text))
-            .transpose()?;
-
         let mut poll = Self {
             meaning: column::from_json("polls.meaning", &row.meaning)?,
             scope: Vec::new(),
@@ -222,7 +214,7 @@ impl Poll {
             annulled: Vec::new(),
         };
         poll.set_voting_method();
-        poll.set_candidates(candidates)?;
+        poll.restore_candidates()?;
         Ok(poll)
     }
 
@@ -258,6 +250,11 @@ impl Poll {
     /// Whether `period` is the current legal period and its notice is not yet posted in all places.
     pub fn lacks_photos(&self, period: LegalPeriod) -> bool {
         self.notice.as_ref().is_some_and(|notice| notice.lacks_photos(period))
+    }
+
+    /// The chair's latest waiver of this legal period.
+    pub(crate) fn find_waiver(&self, period: LegalPeriod) -> Option<&Override> {
+        self.course.overrides().iter().rfind(|waiver| waiver.period == period)
     }
 
     /// The end of a legal period that has begun. `None` if it cannot be computed, or its notice is
@@ -355,6 +352,13 @@ impl Poll {
                 item.vote = self.rules.rules().candidate_vote.value;
             }
         }
+    }
+
+    /// Puts the stored candidates into the committee election.
+    fn restore_candidates(&mut self) -> Result<()> {
+        let stored = self.row.candidates.as_deref();
+        let candidates = stored.map(|text| column::from_json("polls.candidates", text));
+        self.set_candidates(candidates.transpose()?)
     }
 
     /// Sets or removes the published candidates.
@@ -663,17 +667,16 @@ fn transition(
         _ => {}
     }
 
+    let reason = action.reason().map(str::to_owned);
     // Once the poll has opened, every state change is recorded in its log. While the log waits for
     // envelopes, `closed` waits too, so that a poll which a wrong clock has closed can reopen.
     if poll.course.opening().is_some()
         && let Some(state) = poll.phase().logged()
         && !poll.awaits_envelopes(ctx)?
     {
-        let reason = action.reason().map(str::to_owned);
-        log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
+        log::append(ctx, &poll.row.id, LogEntry::State { state, reason: reason.clone() })?;
     }
 
-    let reason = action.reason().map(str::to_owned);
     record_step(ctx, account, poll, StepAction::from(&action), reason, override_reason)
 }
 

@@ -101,15 +101,10 @@ fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     };
     // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
     // result final.
-    match poll.course.outlook(&act, &NoticeRecords::default(), &poll.rules).earliest {
-        Some(act) => Ok(timer::set(
-            ctx.conn,
-            &poll.row.id,
-            TimerAction::Final,
-            Timestamp::from_millis(act.at),
-        )?),
-        None => Ok(()),
+    if let Some(act) = poll.course.outlook(&act, &NoticeRecords::default(), &poll.rules).earliest {
+        timer::set(ctx.conn, &poll.row.id, TimerAction::Final, Timestamp::from_millis(act.at))?;
     }
+    Ok(())
 }
 
 /// Returns the digest that identifies the current result on notices and in timestamps.
@@ -133,8 +128,7 @@ pub(crate) fn load_finalize_action(ctx: &mut Context<'_>, poll: &Poll) -> Result
 /// if all objections are answered. `None` if the date cannot be computed or the chair waived the
 /// period.
 pub fn objection_deadline(poll: &Poll) -> Option<Timestamp> {
-    let is_waived =
-        poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::ResultComment);
+    let is_waived = poll.find_waiver(LegalPeriod::ResultComment).is_some();
     if is_waived { None } else { poll.period_end(LegalPeriod::ResultComment) }
 }
 
