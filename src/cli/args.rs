@@ -1,10 +1,8 @@
 //! Defines and reads the kinds of arguments that many commands have.
 
-use std::path::{Path, PathBuf};
+use clap::value_parser;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-
-use super::CommandError;
+use crate::cli::prelude::*;
 
 /// A command that only holds subcommands.
 pub(super) fn group(name: &'static str) -> Command {

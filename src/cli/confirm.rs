@@ -6,8 +6,6 @@
 
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 
-use yepiao_crypto::hash::Digest;
-
 use crate::cli::prelude::*;
 
 /// The maximum length of an input line.

@@ -1,12 +1,10 @@
 //! Reading and writing files, with errors that name the file and what to do.
 
 use std::io::{self, Read, Write as _};
-use std::path::Path;
 
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
 use yepiao_assembly::encoding;
-use yepiao_crypto::hash::Digest;
 pub(super) use yepiao_platform::files::folder_of;
 use yepiao_platform::files::{persist_new, shared_temp_file_in};
 use yepiao_platform::{private, shell};

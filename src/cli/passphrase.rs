@@ -1,12 +1,8 @@
 //! Reads passphrases from a hidden prompt or a private file. They are never accepted as arguments,
 //! which other users of the machine can see.
 
-use std::path::Path;
-
-use zeroize::Zeroizing;
-
 use super::vault;
-use crate::cli::args::{optional_path, path_option};
+use crate::cli::args::optional_path;
 use crate::cli::prelude::*;
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.

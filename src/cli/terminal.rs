@@ -5,13 +5,11 @@
 //! in `\u{202e}`. Widths are measured in columns, and a Chinese character takes two.
 
 use std::io::{self, IsTerminal, Write};
-use std::path::Path;
 
 use anstream::{AutoStream, ColorChoice};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
-use yepiao_election::language::Language;
 
-use super::CommandError;
+use crate::cli::prelude::*;
 
 /// The width of a report. It is under 80 columns so that it still fits when pasted into a document
 /// or message.

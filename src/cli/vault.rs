@@ -5,7 +5,6 @@
 
 use std::fs::{self, File, TryLockError};
 use std::io::{self, Read, Write};
-use std::path::Path;
 
 use clap::value_parser;
 use tempfile::NamedTempFile;
@@ -13,12 +12,10 @@ use yepiao_crypto::age::{self, AgeFault, Work};
 use yepiao_election::json;
 use yepiao_platform::files::{FileLock, has_links, persist_new, sync_folder};
 use yepiao_platform::private;
-use zeroize::Zeroizing;
 
 use super::files::{already_exists, cannot_read, cannot_write, fault, folder_of};
 use super::random;
 use super::text::Chinese as _;
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 /// The size limit for a private file, enough for the credentials of 200,000 voters.

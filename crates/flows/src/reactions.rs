@@ -4,15 +4,14 @@
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller
 //! decides the order of the locks.
 
-use yepiao_election::roll::{Roll, UnitAddress};
+use yepiao_election::roll::Roll;
 use yepiao_store::accounts::invitation::Invitation;
-use yepiao_store::ids::{AccountId, CommunityId, OwnerId, PollId};
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::InvalidReason;
 
 use crate::accounts::communities::Jurisdiction;
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::accounts::second_factor::EnteredCode;
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::TwoPeople;
@@ -26,7 +25,6 @@ use crate::voting::balloting::paper::Envelope;
 use crate::voting::convening::{nominations, polls};
 use crate::voting::results::objections::{self, ObjectionInput};
 use crate::voting::results::{disclosure, disputed_envelopes, finality, rulings};
-use crate::{CommunityAccess, Context, Result};
 
 /// Checks the codes that a staff member entered, and consumes them if all are correct.
 pub(super) fn check_staff_codes(

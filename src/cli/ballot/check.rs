@@ -1,14 +1,12 @@
 //! `yepiao ballot check`: checks whether a ballot would be accepted.
 
-use std::path::Path;
-
 use yepiao_election::ballot::check::check;
 use yepiao_election::ballot::hints::{HintedBallot, check_batch};
 use yepiao_election::ballot::tracker;
 use yepiao_election::credential::CredentialList;
 
 use super::{election, election_argument};
-use crate::cli::args::{optional_path, path_argument, path_option};
+use crate::cli::args::{optional_path, path_argument};
 use crate::cli::files;
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;

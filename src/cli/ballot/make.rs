@@ -1,7 +1,6 @@
 //! `yepiao ballot make`: makes a ballot from a voter's credential and choices.
 
 use std::io::Write as _;
-use std::path::Path;
 
 use yepiao_crypto::group::Point;
 use yepiao_crypto::seed::Seed;
@@ -11,10 +10,9 @@ use yepiao_election::ballot::tracker;
 use yepiao_election::credential::PrivateCredential;
 use yepiao_election::json;
 use yepiao_election::parameters::Question;
-use zeroize::Zeroizing;
 
 use super::{election, election_argument};
-use crate::cli::args::{optional_path, path_option};
+use crate::cli::args::optional_path;
 use crate::cli::files;
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;

@@ -3,8 +3,6 @@
 mod check;
 mod make;
 
-use std::path::Path;
-
 #[cfg(feature = "service")]
 pub(super) use make::read_choices;
 use yepiao_election::archive::{Payload, Reader};
@@ -14,7 +12,7 @@ use yepiao_election::parameters::Election;
 use super::files;
 use super::text::Chinese as _;
 use super::verify::{FileError, Input};
-use crate::cli::args::{group, optional_path, path_option};
+use crate::cli::args::{group, optional_path};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

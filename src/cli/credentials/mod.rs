@@ -12,7 +12,7 @@ use super::terminal::wrap_prose;
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{passphrase, random};
-use crate::cli::args::{group, option, optional_text, output_option, path_option, required_path};
+use crate::cli::args::{group, optional_text, output_option, required_path};
 use crate::cli::prelude::*;
 
 /// The size limit for `voters.json`, enough for 200,000 voters.

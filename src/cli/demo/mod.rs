@@ -17,12 +17,10 @@ mod host;
 mod script;
 pub(super) mod tour;
 
-use clap::{ArgMatches, Command};
 use host::address;
-use yepiao_election::language::Language;
 
-use super::{CommandError, Exit};
-use crate::cli::args::{choice_option, path_option};
+use crate::cli::args::choice_option;
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     let data = path_option("data", "DIR").default_value("demo").help(lang.pick(

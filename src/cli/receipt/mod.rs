@@ -17,12 +17,9 @@
 #[cfg(feature = "service")]
 mod online;
 
-use std::path::Path;
-
 #[cfg(feature = "service")]
 pub(super) use online::proof;
 use serde_json::{Value, json};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::note::NoteKey;
@@ -39,9 +36,7 @@ use super::verify::{
     OTHER_POLL, ReceiptAudit, audit_receipt, check, describe_matching_checkpoint, names_other_poll,
     parse_saved_note, read_note, write_conclusion,
 };
-use crate::cli::args::{
-    flag, option, optional_path, optional_text, path_argument, path_option, required_path,
-};
+use crate::cli::args::{optional_path, optional_text, path_argument, required_path};
 use crate::cli::prelude::*;
 
 /// The size limit for an opening, election or proof file.

@@ -1,7 +1,5 @@
 //! Verifies a receipt online by fetching the log's checkpoint and an inclusion proof.
 
-use yepiao_crypto::hash::Digest;
-
 use super::{ELECTION, Findings, Inputs, MAX_MESSAGE_CHARS, OPENING, hashes};
 use crate::cli::client::{Client, RequestError};
 use crate::cli::prelude::*;

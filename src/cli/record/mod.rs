@@ -18,7 +18,7 @@ use super::text::Chinese as _;
 use super::trustee::{record_argument, signatures};
 use super::verify::{audited, refuse_public_record};
 use super::{files, vault};
-use crate::cli::args::{group, list_paths, output_option, path_option, required_path};
+use crate::cli::args::{group, list_paths, output_option, required_path};
 use crate::cli::prelude::*;
 
 /// The size limit for a partial decryption.

@@ -4,8 +4,6 @@
 //! Exit codes: 0 if every row is accepted, 1 if rows need review or a column is not recognised, and
 //! 2 if the file is unusable.
 
-use std::path::{Path, PathBuf};
-
 use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, RowCode, WordMeaning,
     check_names_are_unmasked, describe_missing_columns, preview, read,
@@ -14,7 +12,7 @@ use yepiao_election::roll::Counting;
 use yepiao_election::rules::{RuleSet, find_place};
 
 use super::{human, json};
-use crate::cli::args::{flag, option, path_argument, path_option};
+use crate::cli::args::path_argument;
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 use crate::cli::{clock_error, files, unix_seconds};

@@ -2,16 +2,15 @@
 //! and the conclusion.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use yepiao_assembly::roll_import::{
     Correction, Field, Note, Preview, Repair, RowCode, RowPosition, Topic, Waiting, discreet_name,
 };
-use yepiao_election::language::{Language, Text};
 use yepiao_election::roll::{Finding, Roll, UnitUse};
 use yepiao_election::weight::SquareMetres;
 
-use crate::cli::terminal::{printable, shown, wrap_hanging};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_hanging;
 use crate::cli::text::{repaired, waits};
 
 /// The number of examples shown for each kind of correction. The JSON report has all of them.

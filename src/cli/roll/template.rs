@@ -2,7 +2,7 @@
 
 use yepiao_assembly::roll_import::template;
 
-use crate::cli::args::{path_option, required_path};
+use crate::cli::args::required_path;
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
 

@@ -1,7 +1,5 @@
 //! `yepiao admin`: changes that only somebody with access to the server may make.
 
-use std::path::PathBuf;
-
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::convening::log::RestoreVerdict;
@@ -10,7 +8,7 @@ use yepiao_store::ids::{CommunityId, PollId};
 
 use super::restore::{LostPolls, check_complete, describe_undone_changes};
 use super::{Explain as _, describe_start_fault, erase, options, second_factor, sms};
-use crate::cli::args::{choice_option, flag, group, option, optional_text, path_argument};
+use crate::cli::args::{choice_option, group, optional_text, path_argument};
 use crate::cli::files;
 use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;

@@ -2,7 +2,6 @@
 
 use yepiao_server::AlertWebhook;
 
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::service::options;
 

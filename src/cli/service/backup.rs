@@ -2,7 +2,6 @@
 //! `--rotate` is in [`rotate`].
 
 use std::io;
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use tempfile::NamedTempFile;
@@ -14,7 +13,7 @@ use yepiao_store::base::identity;
 use yepiao_store::{self as store, BackupError, Connection, TimeDelta, Timestamp};
 
 use super::{Explain as _, options, rotate};
-use crate::cli::args::{flag, option, path_argument};
+use crate::cli::args::path_argument;
 use crate::cli::files::{self, cannot_read, cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::unix_seconds;

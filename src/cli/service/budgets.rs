@@ -1,10 +1,9 @@
 //! Command-line options for the SMS and file quotas.
 
-use clap::{ArgMatches, Command, value_parser};
-use yepiao_election::language::{Language, Text};
+use clap::value_parser;
 use yepiao_flows::base::budgets::{Limits, MAX_LIMIT};
 
-use crate::cli::args::option;
+use crate::cli::prelude::*;
 
 /// Adds the quota options to a command.
 pub(super) fn with_limits(command: Command, lang: Language) -> Command {

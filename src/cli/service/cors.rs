@@ -2,7 +2,6 @@
 
 use yepiao_server::http::cors::{AllowedOrigins, OriginError};
 
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 const OPTION: &str = "cors-origins";

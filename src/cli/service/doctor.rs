@@ -10,7 +10,6 @@ use yepiao_server::{Keys, SmsSender, check_identity};
 use yepiao_store::Connection;
 use yepiao_store::base::public_url;
 
-use crate::cli::args::{flag, option};
 use crate::cli::prelude::*;
 use crate::cli::service::{options, sms};
 

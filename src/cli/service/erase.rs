@@ -5,7 +5,7 @@ use yepiao_server::Service;
 use yepiao_store::ids::CommunityId;
 
 use super::{Explain as _, options};
-use crate::cli::args::{option, optional_text};
+use crate::cli::args::optional_text;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

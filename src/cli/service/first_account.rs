@@ -1,12 +1,10 @@
 //! Tells the operator of a new installation how to create the first account.
 
 use std::io::IsTerminal as _;
-use std::path::PathBuf;
 
 use yepiao_platform::shell::{self, quote};
 use yepiao_server::{Service, StartFault};
 
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::service::{first_start, serve};
 

@@ -2,7 +2,6 @@
 //! the SQLite database and created together with it.
 
 use std::fs::File;
-use std::path::{Path, PathBuf};
 
 use yepiao_platform::files::{lock_folder, sync_folder};
 use yepiao_store as store;

@@ -5,7 +5,6 @@ use yepiao_flows::upkeep::moving::{self, MoveError, MoveOutcome};
 use yepiao_store::{self as store, Connection};
 
 use super::{Explain as _, options};
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 use crate::cli::random;
 

@@ -1,6 +1,5 @@
 //! `yepiao openapi`: prints the OpenAPI document, generated from the routes.
 
-use crate::cli::args::flag;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

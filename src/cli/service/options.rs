@@ -1,6 +1,5 @@
 //! Options that several commands of the service share.
 
-use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::parser::ValueSource;
@@ -10,9 +9,8 @@ use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_server::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Time};
 use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
-use crate::cli::args::{choice_option, flag, option, optional_path, optional_text, path_option};
+use crate::cli::args::{choice_option, optional_path, optional_text};
 use crate::cli::files;
 use crate::cli::prelude::*;
 use crate::cli::service::{Explain as _, first_start, simulation};

@@ -1,11 +1,6 @@
 //! `yepiao pages`: prints the digests of the single-file offline pages, and optionally saves the
 //! files.
 
-use std::path::PathBuf;
-
-use yepiao_crypto::hash::Digest;
-
-use crate::cli::args::path_option;
 use crate::cli::files::{NewFile, create_folder};
 use crate::cli::prelude::*;
 use crate::cli::version;

@@ -2,7 +2,6 @@
 //! ones.
 
 use std::io;
-use std::path::{Path, PathBuf};
 
 use yepiao_flows::upkeep::moving;
 use yepiao_server::BackupFolder;

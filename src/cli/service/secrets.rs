@@ -1,13 +1,11 @@
 //! `yepiao secrets`: generates the keys that the service needs.
 
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
 
 use yepiao_platform::files::persist_new;
 use yepiao_platform::private;
-use zeroize::Zeroizing;
 
-use crate::cli::args::{flag, output_option};
+use crate::cli::args::output_option;
 use crate::cli::files::{cannot_write, folder_of};
 use crate::cli::prelude::*;
 use crate::cli::random;

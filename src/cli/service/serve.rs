@@ -11,7 +11,7 @@ use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_server::{Service, StartFault};
 
 use super::{Explain as _, describe_start_fault, first_account, first_start, options};
-use crate::cli::args::{choice_option, option, optional_text};
+use crate::cli::args::{choice_option, optional_text};
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

@@ -1,12 +1,9 @@
 //! `yepiao completions` and `yepiao man`: generate shell completions and man pages.
 
-use std::path::PathBuf;
-
 use clap::value_parser;
 use clap_complete::Shell;
 
 use crate::cli;
-use crate::cli::args::path_option;
 use crate::cli::files::cannot_write;
 use crate::cli::prelude::*;
 

@@ -9,7 +9,6 @@ use yepiao_server::{Simulation, StartFault};
 use yepiao_store::Timestamp;
 
 use super::{describe_start_fault, options};
-use crate::cli::args::{option, path_option};
 use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;
 

@@ -6,10 +6,8 @@ use yepiao_assembly::message::set::TemplateSet;
 use yepiao_server::{
     Keys, Provider, ProviderSettings, Service, SmsError, SmsSender, StartFault, Way,
 };
-use zeroize::Zeroizing;
 
 use super::{Explain as _, describe_start_fault, options};
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 /// The longest line that is read as a phone number, in bytes.

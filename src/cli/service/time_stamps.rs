@@ -3,7 +3,6 @@
 use yepiao_flows::base::secrets::{Secrets, StampLogin};
 use yepiao_server::{Keys, StampAuthority};
 
-use crate::cli::args::option;
 use crate::cli::prelude::*;
 
 pub(super) fn url_arg(lang: Language) -> Arg {

@@ -12,12 +12,10 @@ use log::Log;
 use poll::Poll;
 use rayon::prelude::*;
 use writer::Count;
-use yepiao_crypto::hash::Digest;
 use yepiao_crypto::seed::Seed;
 use yepiao_election::archive::Timestamp;
 use yepiao_election::ballot::check::check;
 use yepiao_election::ballot::make::{Sealer, Selection};
-use yepiao_election::language::Language;
 use yepiao_election::pair::{Pair, PairFiles};
 use yepiao_election::parameters::Question;
 use yepiao_election::rules::RuleSet;
@@ -28,6 +26,7 @@ use super::community::{self, NAME};
 use super::error::SimulationError;
 use super::schedule::{VoteEvent, acts, on_paper};
 use super::source::{Source, below};
+use crate::cli::prelude::*;
 use crate::cli::status_line::StatusLine;
 
 /// The number of ballots encrypted in one parallel batch.

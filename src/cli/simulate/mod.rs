@@ -15,23 +15,18 @@ mod schedule;
 mod source;
 mod trustees;
 
-use std::path::{Path, PathBuf};
-
 use chacha20::ChaCha20Rng;
-use clap::{ArgMatches, Command, value_parser};
+use clap::value_parser;
 use election::{Outputs, check_record_size, hold};
 use rand_core::{Rng as _, SeedableRng as _};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::archive::Timestamp;
-use yepiao_election::language::Language;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::trustees::Item;
 
+use super::files;
 use super::files::{NewFile, cannot_write, create_folder};
-use super::terminal::{print, shown};
 use super::text::Chinese as _;
-use super::{CommandError, Exit, files};
-use crate::cli::args::{option, path_option};
+use crate::cli::prelude::*;
 
 /// The parameters of a simulation.
 #[derive(Default)]

@@ -26,7 +26,6 @@ mod tally;
 mod tests;
 
 use std::fmt::Display;
-use std::path::Path;
 
 pub(crate) use check::{meaning, name};
 pub(crate) use limits::{Limit, RECORD_LIMITS, list_archive_limits};
@@ -38,9 +37,8 @@ pub(crate) use record::{
 pub(crate) use roll_import::{repaired, waits};
 use yepiao_crypto::group::NotAPoint;
 use yepiao_election::json::JsonFault;
-use yepiao_election::language::Language;
 
-use super::CommandError;
+use crate::cli::prelude::*;
 
 /// A value with a Chinese message. `Display` provides the English one.
 pub(crate) trait Chinese: Display {

@@ -2,20 +2,18 @@
 //!
 //! Each trustee runs the same command repeatedly. The files in the folder determine the next step.
 
-use std::path::{Path, PathBuf};
-
-use clap::{ArgMatches, Command, value_parser};
-use yepiao_election::language::Language;
+use clap::value_parser;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 use super::key::Key;
 use super::key_argument;
-use crate::cli::args::{option, path_option, required_path};
+use crate::cli::args::required_path;
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{print, shown, wrap_prose};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, passphrase, random, vault};
+use crate::cli::{passphrase, random, vault};
 
 /// The size limit for a message. A polynomial for 255 members takes 400 kB.
 const MAX_MESSAGE_BYTES: u64 = 1 << 20;

@@ -4,7 +4,7 @@
 use super::key::Key;
 use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument, signatures};
-use crate::cli::args::{output_option, path_option, required_path};
+use crate::cli::args::{output_option, required_path};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;

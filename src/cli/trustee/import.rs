@@ -1,10 +1,9 @@
 //! `yepiao trustee import`: imports a `belenios-tool` key and encrypts it with a passphrase.
 
 use yepiao_election::participants::custody::Custody;
-use zeroize::Zeroizing;
 
 use super::{key, key_argument, name_argument};
-use crate::cli::args::{optional_path, path_option, required_path};
+use crate::cli::args::{optional_path, required_path};
 use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;

@@ -1,10 +1,7 @@
 //! A trustee's key file, which stores an encrypted [`Custody`].
 
-use std::path::Path;
-
 use yepiao_election::participants::custody::Custody;
 use yepiao_election::record::ToDecrypt;
-use zeroize::Zeroizing;
 
 use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;

@@ -1,21 +1,20 @@
 //! Checks the record before a trustee signs or decrypts anything: `check`, `sign` and `decrypt` all
 //! begin here.
 
-use clap::{Arg, ArgAction, ArgMatches};
-use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::leaf::State;
 use yepiao_election::record::{AuditedRecord, Edition, RecordReport, RecordStage, ToDecrypt};
 use yepiao_election::weight::{SquareMetres, Weight};
 
-use crate::cli::args::{list_paths, path_argument, path_option, required_path};
-use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
+use crate::cli::args::{list_paths, path_argument, required_path};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
+use crate::cli::vault;
 use crate::cli::verify::{
     address, audited, describe_losses, entries, later_option, parse_saved_note,
     refuse_public_record,
 };
-use crate::cli::{CommandError, vault};
 
 /// The size limit for a checkpoint, which allows for many cosigners.
 const MAX_CHECKPOINT_BYTES: u64 = 256 << 10;

@@ -15,7 +15,7 @@ pub(super) mod signatures;
 
 pub(super) use material::record_argument;
 
-use crate::cli::args::{group, option, path_option};
+use crate::cli::args::group;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

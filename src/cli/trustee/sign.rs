@@ -9,7 +9,7 @@ use yepiao_election::record::ToDecrypt;
 use super::key::Key;
 use super::material::{arguments, check_record};
 use super::{backup_warning, key_argument};
-use crate::cli::args::{flag, option, optional_text, output_option, required_path};
+use crate::cli::args::{optional_text, output_option, required_path};
 use crate::cli::confirm::{confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
 use crate::cli::prelude::*;

@@ -1,11 +1,9 @@
 //! `--against OLDER.bel`: checks that an older copy is a prefix of the file.
 
-use std::path::Path;
-
 use yepiao_election::archive::{Comparison, is_prefix};
-use yepiao_election::language::Language;
 
 use super::input::{ErrorTracker, FileError, Input, InputError};
+use crate::cli::prelude::*;
 
 /// The result of comparing the file with an older copy.
 pub(super) struct Against {

@@ -5,9 +5,7 @@
 
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
-use std::path::Path;
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::note::{MAX_NOTE, NoteFault};
 use yepiao_election::record::container::ContainerFault;
 

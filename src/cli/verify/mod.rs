@@ -30,7 +30,6 @@ mod subject;
 mod totals;
 
 use std::io::{self, BufReader, IsTerminal as _};
-use std::path::Path;
 
 use against::Against;
 pub(super) use human::{check, write_conclusion};
@@ -47,9 +46,7 @@ use yepiao_election::audit::{Report, audit};
 
 use super::files::as_link;
 use super::vault::ensure_absent;
-use crate::cli::args::{
-    flag, list_paths, optional_path, path_argument, path_option, required_path,
-};
+use crate::cli::args::{list_paths, optional_path, path_argument, required_path};
 use crate::cli::prelude::*;
 
 /// The format of the report on standard output.

@@ -1,22 +1,19 @@
 //! The verification report on a poll, consultation or notice, as a printable HTML page or as
 //! terminal output.
 
-use std::path::Path;
-
 use jiff::Timestamp;
 use jiff::tz::Offset;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
 use yepiao_election::evidence::kept::Verdict;
-use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::MatterVerdict;
 
 use super::figures::{Row, write_column_headings};
 use super::human::{BAD, GOOD, check, heading, paint, write_conclusion};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{printable, width, wrap_hanging};
+use crate::cli::prelude::*;
+use crate::cli::terminal::{width, wrap_hanging};
 use crate::cli::text::sign;
-use crate::cli::{CommandError, unix_seconds, version};
+use crate::cli::{unix_seconds, version};
 
 /// The maximum length of a name or title from the file.
 const MAX_NAME_LEN: usize = 60;

@@ -1,15 +1,12 @@
 //! Finds out what the user has asked to verify, which may be a file, a folder or a poll's URL.
 
 use std::io::{Read, Seek};
-use std::path::Path;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::Value;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::file as evidence_file;
 use yepiao_election::jws::Purpose;
-use yepiao_election::language::Language;
 use yepiao_election::record::container::{Container, Limit, NotAContainer};
 use yepiao_election::record::{Record, files};
 
@@ -17,6 +14,7 @@ use super::folder::Folder;
 use super::input::{ErrorTracker, FileError, Input};
 use super::{link, parse_saved_note};
 use crate::cli::files::as_link;
+use crate::cli::prelude::*;
 
 pub(in crate::cli) trait Bytes: Read + Seek + Send {}
 

@@ -4,7 +4,6 @@ use std::io::{self, BufRead as _};
 
 use yepiao_election::ballot::make::Selection;
 use yepiao_election::parameters::Question;
-use zeroize::Zeroizing;
 
 use crate::cli::prelude::*;
 

@@ -1,7 +1,6 @@
 //! Casts a ballot and fetches its receipt over an unreliable connection. Retrying is safe, because
 //! the same ballot is only counted once.
 
-use std::path::Path;
 use std::time::Duration;
 
 use serde_json::Value;

@@ -11,15 +11,12 @@ pub(super) mod link;
 mod report;
 pub(super) mod session;
 
-use std::path::PathBuf;
-
 use chacha20::ChaCha20Rng;
 use link::Link;
 use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
 use session::Voter;
 use yepiao_crypto::group::{Point, Scalar};
-use yepiao_crypto::hash::Digest;
 use yepiao_crypto::seed::Seed;
 use yepiao_election::ballot::hints::Hints;
 use yepiao_election::ballot::make::{Sealer, Selection};
@@ -28,14 +25,13 @@ use yepiao_election::credential::CredentialList;
 use yepiao_election::json::to_canonical;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
-use zeroize::Zeroizing;
 
 use super::ballot::read_choices;
 use super::client::Client;
 use super::files::NewFile;
 use super::text::Chinese as _;
 use super::{random, vault};
-use crate::cli::args::{flag, option, optional_path, path_option};
+use crate::cli::args::optional_path;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

@@ -3,7 +3,6 @@
 use serde::Serialize;
 use serde_json::json;
 use yepiao_assembly::short_code::ShortCode;
-use yepiao_crypto::hash::Digest;
 
 use crate::cli::client::RequestError;
 use crate::cli::prelude::*;

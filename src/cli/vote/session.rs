@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_election::parameters::Election;
 use yepiao_election::possession::Possession;
-use zeroize::Zeroizing;
 
 use super::ask;
 use super::link::Link;

@@ -2,15 +2,12 @@
 
 use serde_json::value::RawValue;
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::upkeep::audit_list::{self, AuditRecord};
 use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::audit_labels;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 

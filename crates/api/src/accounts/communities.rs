@@ -4,7 +4,6 @@ use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_flows::accounts::access::{Caller, OfficeAccess};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::accounts::communities::CommunitySearch;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::upkeep::rehearsals;
 use yepiao_server::http::body::deserialize_nullable;
 use yepiao_server::prelude::*;

@@ -1,7 +1,6 @@
 //! The caller's own account.
 
 use yepiao_flows::accounts::access::Caller;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::password::Password;
 use yepiao_flows::accounts::{access, me, offices, session, sign_in};
 use yepiao_flows::governance::issues::company;

@@ -1,7 +1,6 @@
 //! Subdistrict offices (街道) and districts (区), their staff, and which communities belong to them.
 
 use yepiao_flows::accounts::access::{Caller, OfficeAccess};
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::offices::{self, OfficeInput};
 use yepiao_flows::base::fields;

@@ -3,7 +3,6 @@
 use yepiao_assembly::place::{self, BallotLaw, PhoneLaw};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "public", {

@@ -2,15 +2,11 @@
 //! setting that enables it.
 
 use yepiao_assembly::message::set::StaffText;
-use yepiao_flows::FieldError;
 use yepiao_flows::accounts::access::Caller;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{authenticator, second_factor, session};
 use yepiao_server::SmsError;
 use yepiao_server::http::staff_sms;
 use yepiao_server::prelude::*;
-use yepiao_server::state::service::Service;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::staff_codes::StaffCodeSent;
 
 /// The maximum length of `code`. It must match the OpenAPI document.

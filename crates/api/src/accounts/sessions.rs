@@ -17,7 +17,6 @@ use yepiao_server::http::session::{
 use yepiao_server::http::staff_sms;
 use yepiao_server::prelude::*;
 use yepiao_server::views::staff_codes::StaffCodeSent;
-use yepiao_store::Timestamp;
 
 /// A login name and a password.
 #[request]

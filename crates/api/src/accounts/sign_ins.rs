@@ -1,7 +1,6 @@
 //! Routes for reading the sign-in log and ending the caller's other sessions.
 
 use yepiao_flows::accounts::access::Caller;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::session;
 use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, SignInEvent};
 use yepiao_flows::base::fields;

@@ -1,11 +1,8 @@
 //! API tokens, which let clients call the API without a password.
 
-use std::sync::Arc;
-
 use actix_web::web::Bytes;
 use serde_json::json;
 use yepiao_flows::accounts::access::Caller;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, Scope, TokenScope};
 use yepiao_flows::accounts::second_factor::Credentials;
 use yepiao_flows::accounts::sign_in;

@@ -1,15 +1,8 @@
 //! The webhooks of a community, which only the operator manages.
 
 use yepiao_flows::accounts::webhooks::{self, ListedWebhook};
-use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::parse_webhook_url;
-use yepiao_server::prelude::{path_params, request, response, route};
-use yepiao_server::{
-    Access, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Rfc3339,
-    Router, StaffCall, add_routes, to_rfc3339,
-};
-use yepiao_store::ids::WebhookId;
-use zeroize::Zeroizing;
+use yepiao_server::prelude::*;
 
 /// Path parameters of a webhook.
 #[path_params]

@@ -9,7 +9,6 @@ use utoipa::openapi::schema::{ObjectBuilder, Type};
 use utoipa::openapi::{KnownFormat, Required, SchemaFormat};
 use yepiao_assembly::search::Search;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Text;
 use yepiao_server::http::handler_error::HandlerError;
 use yepiao_server::http::page::PageQuery;
 use yepiao_server::http::problem::Code;

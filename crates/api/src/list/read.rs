@@ -6,9 +6,8 @@ use std::ops::ControlFlow;
 use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::base::cache::LoadSlots;
-use yepiao_flows::{CommunityAccess, Context, Error};
-use yepiao_server::Result;
 use yepiao_server::http::problem::Code;
+use yepiao_server::prelude::*;
 
 use crate::list::query::{ListQuery, Selection, invalid_param};
 use crate::list::{ListRow, Order, pad_for_sorting};

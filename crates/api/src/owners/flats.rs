@@ -3,7 +3,6 @@
 use yepiao_flows::owners::rolls::flats;
 use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
-use yepiao_server::views::rolls::Address;
 
 #[query_params]
 #[serde(deny_unknown_fields)]

@@ -1,7 +1,6 @@
 //! SMS messages and their delivery. Phone numbers and texts are never shown.
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::owners::{messages, sending};
 use yepiao_server::HandlerError;
 use yepiao_server::outside::signature::SignedRequest;

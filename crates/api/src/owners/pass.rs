@@ -10,7 +10,7 @@ use yepiao_flows::voting::balloting::casting::ballot_access;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
 use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::AdvanceCheck;
-use yepiao_server::views::rolls::{Address, Unit};
+use yepiao_server::views::rolls::Unit;
 use yepiao_server::views::sms::SmsUnavailable;
 
 /// Flat and name of an owner who requests a code.

@@ -5,9 +5,7 @@ use yepiao_flows::InternalError;
 use yepiao_flows::base::clock;
 use yepiao_server::background::disk::{DiskSpace, FreeSpace};
 use yepiao_server::prelude::*;
-use yepiao_server::state::service::Service;
 use yepiao_store as store;
-use yepiao_store::Timestamp;
 
 /// The service's state.
 #[response]

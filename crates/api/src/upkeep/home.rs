@@ -13,7 +13,6 @@ use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::nominations::OwnNominationRow;
 use yepiao_server::views::own_statements::{OwnIssueView, OwnObjectionView};
 use yepiao_server::views::requests::OwnRequest;
-use yepiao_server::views::rolls::Address;
 
 /// An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
 /// or have signed or opened a petition.

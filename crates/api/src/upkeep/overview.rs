@@ -1,8 +1,6 @@
 //! The overview of an office's communities.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::accounts::access::OfficeAccess;
 use yepiao_flows::accounts::offices;
 use yepiao_flows::upkeep::overview::{
@@ -13,7 +11,6 @@ use yepiao_flows::voting::balloting::casting::turnout::Turnout;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::PeopleAndArea;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};

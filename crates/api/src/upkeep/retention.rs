@@ -5,7 +5,6 @@ use yepiao_flows::upkeep::retention::erasure::{self, ScheduledErasure};
 use yepiao_flows::upkeep::retention::hold::{self, Hold};
 use yepiao_flows::upkeep::retention::table::{DATA_KINDS, DataKind};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_store::upkeep::erasure::Kind as ErasureKind;
 
 /// How long a community's personal data is kept, and what will be erased next.

@@ -6,7 +6,6 @@ use yepiao_flows::upkeep::system;
 use yepiao_server::SmsError;
 use yepiao_server::background::checks::{self, Finding, Level, Report, Topic};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
 
 /// The result of the checks that `yepiao doctor --online` makes.
 #[response]

@@ -1,19 +1,12 @@
 //! A community's combined task list.
 
-use std::sync::Arc;
-
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
-use yepiao_flows::Permission;
 use yepiao_flows::upkeep::tasks;
 use yepiao_flows::voting::guidance::timeline::VotingProgress;
-use yepiao_server::http::reply;
-use yepiao_server::prelude::{convert, response, route};
+use yepiao_server::prelude::*;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
-use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes};
 
 /// A community's pending tasks and ongoing activities.
 #[response(as = EstateTasks)]

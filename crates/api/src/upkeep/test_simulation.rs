@@ -4,7 +4,6 @@
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
 use serde_json::json;
-use yepiao_server::Service;
 use yepiao_server::background::on_demand;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;

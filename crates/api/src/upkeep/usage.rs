@@ -1,7 +1,6 @@
 //! SMS and disk usage, and the limits on both.
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::base::budgets::LimitName;
 use yepiao_flows::base::fields;

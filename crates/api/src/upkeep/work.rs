@@ -1,7 +1,6 @@
 //! Counts of the caller's pending tasks across all communities and polls.
 
 use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Office;
 use yepiao_flows::accounts::access::Caller;
@@ -15,7 +14,6 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::plan::{PlanStage, describe_blocker};
-use yepiao_server::views::polls::BilingualText;
 
 /// Query parameters that select the communities to list.
 #[query_params]

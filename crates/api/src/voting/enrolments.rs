@@ -3,7 +3,6 @@
 use yepiao_flows::voting::balloting::enrolments::{link, queue};
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::Address;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,7 +1,6 @@
 //! Authorisations for proxies (委托), guardians (监护) and assisted voting at home (帮扶).
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
 use yepiao_flows::voting::balloting::mandates::{self, Mandate, MandateState, Terms};
 use yepiao_flows::voting::convening::polls;
@@ -9,7 +8,6 @@ use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::MANDATE_KIND_LABELS;
-use yepiao_server::views::rolls::Address;
 use yepiao_store::voting::mandate::MandateKind;
 
 use crate::list::{

@@ -3,7 +3,6 @@
 use yepiao_flows::voting::balloting::late_owners::{self, WaitingChange};
 use yepiao_server::prelude::*;
 use yepiao_server::views::claims::{SecondReview, SecondVerdict};
-use yepiao_server::views::rolls::Address;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "claims", {

@@ -1,7 +1,5 @@
 //! Each unit's share (分摊) of the costs proposed in a poll.
 
-use std::sync::Arc;
-
 use yepiao_flows::owners::rolls;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::convening::shares::{self, ShareTable};

@@ -4,14 +4,13 @@ use yepiao_assembly::place::Place;
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::rules::{RuleSet, find_place};
 use yepiao_store::StoredDate;
-use yepiao_store::accounts::community::{self, Community, Filter};
+use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::accounts::office::{self, OfficeKind};
 
-use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::access::{self, Caller, OfficeAccess};
 use crate::accounts::place_news;
+use crate::accounts::prelude::*;
 use crate::accounts::{community_search, offices, rehearsal};
-use crate::base::prelude::*;
 use crate::{Explanation, reactions};
 
 /// The community details entered by an operator, an office's staff or the community's chair.

@@ -6,10 +6,9 @@
 pub use yepiao_store::accounts::feed::{Event, EventType};
 
 use yepiao_store::accounts::feed;
-use yepiao_store::ids::{CommunityId, EventId, PollId};
 
+use crate::accounts::prelude::*;
 use crate::base::touched::EmittedEvent;
-use crate::{CommunityAccess, Context, Result};
 
 /// Adds an event to the community's feed if the transaction commits. `object` is the id of a roll
 /// version, an owner registration or a nomination.

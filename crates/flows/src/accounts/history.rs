@@ -9,8 +9,7 @@ use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::accounts::{audit, membership};
 
-use crate::accounts::roles::Role;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 /// Marks somebody who joins after the meeting notice with the name of an earlier staff member.
 const NEWCOMER_SUFFIX: &str = "（增补）";

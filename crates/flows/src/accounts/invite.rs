@@ -1,17 +1,16 @@
 //! Creates one-time links for accepting a role or resetting a password.
 
+use yepiao_store::TextEnum;
 use yepiao_store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
 use yepiao_store::accounts::{account, company_staff, membership, office};
-use yepiao_store::{TextEnum, text_enum};
 
-use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::access::{self, Caller, OfficeAccess};
 use crate::accounts::join::MAX_NAME_LEN;
-use crate::accounts::roles::{Permission, Role, handles_votes};
+use crate::accounts::prelude::*;
+use crate::accounts::roles::{Permission, handles_votes};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::accounts::staff::LockOut;
 use crate::accounts::{committee, roles};
-use crate::base::prelude::*;
 use crate::base::token;
 use crate::reactions;
 

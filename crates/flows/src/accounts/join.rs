@@ -6,16 +6,15 @@ use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{community, company_staff, office, program_token};
-use yepiao_store::{StoreError, TextEnum, text_enum};
+use yepiao_store::{StoreError, TextEnum};
 
 use crate::accounts::access::Caller;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::invite::InvitationState;
 use crate::accounts::password::Password;
+use crate::accounts::prelude::*;
 use crate::accounts::roles::handles_votes;
 use crate::accounts::staff::LockOut;
 use crate::accounts::{committee, history, invite, second_factor, session};
-use crate::base::prelude::*;
 use crate::base::token;
 use crate::reactions;
 

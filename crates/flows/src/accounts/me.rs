@@ -1,18 +1,15 @@
 //! The caller's own account.
 
-use std::collections::BTreeSet;
-
 use yepiao_store as store;
 use yepiao_store::accounts::account::Account;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::accounts::{account, company_staff, membership, office};
 
 use crate::accounts::access::Caller;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::join::PHONE_COLUMN;
+use crate::accounts::prelude::*;
 use crate::accounts::{committee, history, second_factor, staff};
 use crate::base::fields::{MAX_NAME_LEN, accept_all};
-use crate::base::prelude::*;
 
 /// The account details that users can edit, apart from the password.
 pub struct Profile {

@@ -19,6 +19,7 @@ pub mod me;
 pub mod offices;
 pub mod password;
 pub(crate) mod place_news;
+pub(crate) mod prelude;
 pub mod program_tokens;
 pub mod rehearsal;
 pub mod relay;

@@ -7,11 +7,8 @@
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
 
-use crate::CommunityAccess;
 use crate::accounts::access::{self, Caller, OfficeAccess};
-use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 /// Maximum length of an office's name, in characters.
 const MAX_NAME_LEN: usize = 60;

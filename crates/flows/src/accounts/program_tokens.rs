@@ -10,14 +10,13 @@ use yepiao_store::accounts::{account, program_token};
 use yepiao_store::{self as store};
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::second_factor::{self, Credentials};
 use crate::accounts::session::{self, SessionTokens};
 use crate::accounts::sign_in;
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::base::fields::MAX_NAME_LEN;
 use crate::base::limits::MAX_PROGRAM_TOKENS;
-use crate::base::prelude::*;
 use crate::base::token;
 
 /// Distinguishes a token from a password, both for the service and for anyone who finds one in a

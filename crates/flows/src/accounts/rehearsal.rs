@@ -1,15 +1,11 @@
 //! Labels a rehearsal (彩排) and keeps its staff in sync with the real community. Rehearsals are
 //! created and deleted in [`rehearsals`](crate::upkeep::rehearsals).
 
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::accounts::membership::{self, Membership};
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::voting::{poll, poll_staff};
 
-use crate::accounts::audit::{self, Action};
-use crate::accounts::roles::Role;
-use crate::{CommunityAccess, Context, Refusal, Result};
+use crate::accounts::prelude::*;
 
 /// The prefix of every name and title in a rehearsal.
 pub const TITLE_PREFIX: &str = "【彩排，不作数】";

@@ -4,12 +4,10 @@
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::{Body, Enterer};
 use yepiao_assembly::term::{Office, Term};
-use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::{account, membership, office};
 
 use crate::accounts::committee::{self, StoredTerm, sides};
-use crate::accounts::roles::Role;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 /// Returns the account's role if it does not speak for `body`.
 pub fn find(

@@ -13,11 +13,10 @@ use yepiao_assembly::message::phone::takes_sms;
 use yepiao_store::accounts::{self, account, program_token};
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::sign_in::{self, SignInAttempt};
 use crate::accounts::{authenticator, me, session};
 use crate::base::limits::MAX_PROGRAM_TOKENS;
-use crate::base::prelude::*;
 use crate::reactions;
 
 /// How far back to look for API clients that signed in with a password.

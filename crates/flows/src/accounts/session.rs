@@ -12,9 +12,8 @@ use yepiao_store::accounts::session::{self, RefreshToken, Session, SessionEndRea
 use yepiao_store::accounts::{account, known_browser};
 
 use crate::accounts::access::{Caller, is_valid};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::sign_in::{self, SignInAttempt};
-use crate::base::prelude::*;
 use crate::base::token;
 
 /// A session ends after this time without a refresh.

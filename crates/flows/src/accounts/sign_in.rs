@@ -12,12 +12,11 @@
 use yepiao_store::StoreError;
 use yepiao_store::accounts::{account, attempt};
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::known_browsers::{self, BrowserSecret};
+use crate::accounts::prelude::*;
 use crate::accounts::second_factor;
 use crate::accounts::session::{self, SessionTokens};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
-use crate::base::prelude::*;
 use crate::base::token;
 
 /// Number of failed attempts allowed before the login is locked.

@@ -1,19 +1,15 @@
 //! The staff of a community: lists roles, assigns buildings, removes roles, and shows contact data.
 
-use std::collections::HashMap;
-
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
-use yepiao_store::base::cursor::StaffCursor;
 
-use crate::accounts::audit::{self, Action, LookupPurpose};
+use crate::accounts::audit::LookupPurpose;
 use crate::accounts::buildings::normalize_buildings;
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::accounts::{committee, me, rehearsal};
-use crate::base::prelude::*;
-use crate::{CommunityAccess, reactions};
+use crate::reactions;
 
 /// A way of taking an account's powers away from its holder.
 #[derive(Clone, Copy)]

@@ -12,8 +12,6 @@
 //!
 //! A step that needs two people takes a [`TwoPeople`], which only this module can create.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::accounts::event::{Event, EventKind};
 
 use crate::accounts::history::History;

@@ -2,16 +2,10 @@
 //! role after their term ended. Neither is blocked, because both can be legitimate and the
 //! community may have no other staff.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::accounts::{account, community, look, membership};
-use yepiao_store::base::cursor::StaffCursor;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::accounts::roles::Role;
-use crate::accounts::{committee, communities};
-use crate::base::prelude::*;
+use crate::accounts::committee;
+use crate::accounts::prelude::*;
 
 /// The number of logged accesses within 24 hours that triggers a warning.
 const ACCESS_WARNING_THRESHOLD: usize = 30;

@@ -1,8 +1,6 @@
 //! Cleans and validates text fields in requests. Limits their length and rejects characters that
 //! could disguise the text.
 
-use std::collections::HashSet;
-
 use yepiao_assembly::pasted::{clean_line, clean_text};
 use yepiao_election::text::{TextFault, check_text, is_hidden};
 use yepiao_store::TextEnum;

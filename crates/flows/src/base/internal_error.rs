@@ -8,10 +8,9 @@ use std::panic::Location;
 
 use yepiao_election::json::JsonFault;
 use yepiao_store::StoreError;
-use yepiao_store::ids::Entity;
 
+use crate::base::prelude::*;
 use crate::base::vault::VaultError;
-use crate::{Error, Result};
 
 /// An internal error, caused by the program or the machine.
 #[derive(Debug, thiserror::Error)]

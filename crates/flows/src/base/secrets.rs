@@ -17,7 +17,6 @@
 //! The `gateway` and `identity` rings are optional. So are the sections `sms` and `tsa`, with the
 //! operator's accounts at an SMS provider and a timestamp authority.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use base64::Engine as _;

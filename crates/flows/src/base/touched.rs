@@ -1,11 +1,10 @@
 //! Notes what a transaction may have changed, so that derived data can follow before it commits.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_election::disclosure::Facts;
 use yepiao_store::accounts::feed::EventType;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::log::TurnoutRow;
+
+use crate::base::prelude::*;
 
 /// Locking a poll, appending to its log and writing an audit entry fill this in. Every change does
 /// one of those, so no flow has to know what depends on its data.

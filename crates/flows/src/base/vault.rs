@@ -6,7 +6,6 @@
 //! value copied elsewhere cannot be decrypted. Nonces are 96 random bits, which is safe for up to
 //! 2^32 values per key (NIST SP 800-38D section 8.3), far more than any city needs.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use base64::Engine as _;

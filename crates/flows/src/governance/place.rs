@@ -9,8 +9,7 @@ use yepiao_assembly::board::{EntryKind, Origin};
 use crate::accounts::communities::Jurisdiction;
 use crate::accounts::{committee, community_rules};
 use crate::governance::board::{self, NewEntry};
-use crate::owners::rolls;
-use crate::{CommunityAccess, Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// Posts a notice on the board, unless the community is still being set up and has neither a roll
 /// nor a committee.

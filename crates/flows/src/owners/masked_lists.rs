@@ -4,12 +4,10 @@
 //! A list can have tens of thousands of voters and never changes, and visitors see 50 voters at a
 //! time. So each list is read only once, and the cost of a page depends only on the page size.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use yepiao_assembly::spelling::address;
 use yepiao_election::roll::{Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitUse};
-use yepiao_election::weight::Weight;
 
 use crate::base::cache::{Cache, Cached, LoadSlots};
 use crate::base::prelude::*;

@@ -11,8 +11,6 @@
 //! one is sent. Every failure is logged and shown to staff in the list of messages, except for
 //! those of petitions.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
@@ -28,10 +26,8 @@ pub use yepiao_store::owners::message::Topic;
 use yepiao_store::owners::message::{self, MessageStatus, State};
 use yepiao_store::owners::sms_count::PETITION_SHARES;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, me};
-use crate::base::prelude::*;
+use crate::accounts::me;
+use crate::accounts::prelude::*;
 use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
 

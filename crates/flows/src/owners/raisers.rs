@@ -12,8 +12,7 @@ use yepiao_assembly::spelling::phone_search::find_mobile;
 use yepiao_store::accounts::community;
 use yepiao_store::owners::raiser::{self, StatementKind};
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::base::statement::{MAX_TEXT_LEN, Objector, SignIn, Statement};
 use crate::owners::pass::{self, Owner};
 use crate::owners::{messages, rolls};

@@ -14,8 +14,7 @@ use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
 use yepiao_store::voting::restoration;
 use yepiao_store::{Connection, StoreError};
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::base::token;
 use crate::owners::messages::{
     PARAMETERS_COLUMN, PHONE_COLUMN, Topic, log_failure, to_stored_state,

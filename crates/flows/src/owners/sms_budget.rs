@@ -10,14 +10,13 @@ use std::net::IpAddr;
 
 use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS};
-use yepiao_store::accounts::community::Community;
 use yepiao_store::base::budget_limit::SERVICE_SCOPE;
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::owners::message::{Message, MessageStatus};
 pub use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::{message_payer, sms_count};
 
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 /// How long a notice waits before its quota is checked again.
 pub(crate) const NOTICE_PAUSE: TimeDelta = TimeDelta::hours(1);

@@ -7,8 +7,6 @@
 //! The public status must not reveal who is on the roll. A code for a person whom a visitor names
 //! is sent only if that person is on it, so what happens to such a code never changes that status.
 
-use std::collections::BTreeSet;
-
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};

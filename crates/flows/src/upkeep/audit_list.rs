@@ -1,19 +1,16 @@
 //! Prepares the audit log for display by adding the actor's name and the related flat to each
 //! entry.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::{UnitAddress, masked_name};
+use yepiao_election::roll::masked_name;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::audit::{self, Entry};
-use yepiao_store::ids::AccountId;
-use yepiao_store::ids::Id;
 use yepiao_store::owners::{claim, roll_unit};
 use yepiao_store::voting::nomination;
 
+use crate::base::prelude::*;
 use crate::voting::convening::nominations;
-use crate::{CommunityAccess, Context, Permission, Result};
+use crate::{CommunityAccess, Permission};
 
 /// An audit entry with its ids resolved to names and addresses.
 pub struct AuditRecord {

@@ -1,19 +1,14 @@
 //! Decides whether to trust the [clock] after downtime, and lets a person confirm a doubted time.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::base::clock::{last_seen, set_last_seen};
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::named_list;
 use yepiao_store::voting::timer::{self, TimerAction};
 
 use crate::accounts::access::Caller;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::rehearsal;
 use crate::base::clock::{self, ClockJump, MAX_DOWNTIME, Tolerance};
-use crate::base::prelude::*;
 use crate::voting::balloting::early_end;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// How far the clock may have moved since the person read it.
 const MAX_READING_AGE: TimeDelta = TimeDelta::minutes(10);

@@ -3,9 +3,8 @@
 use yepiao_election::serial::Serial;
 use yepiao_store::voting::{log, voter};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::opening::slips::{self, SlipLookup};
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// The stage of the poll, as the tour shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

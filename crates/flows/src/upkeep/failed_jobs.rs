@@ -3,7 +3,6 @@
 //! The list is kept in memory, because a full disk is the likeliest cause. Every instance tries
 //! every due job, and does so again when it starts, so each one finds the failures for itself.
 
-use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use yepiao_store::StoreError;

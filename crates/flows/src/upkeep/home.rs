@@ -8,7 +8,6 @@
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{UnitUse, masked_name};
-use yepiao_store::base::cursor::TimeCursor;
 
 use crate::base::prelude::*;
 use crate::governance::issues;

@@ -4,8 +4,6 @@
 //! names. Samples of the encrypted data are decrypted instead. The database then stores a
 //! fingerprint of each key that it needs, and later checks read only those fingerprints.
 
-use std::collections::BTreeMap;
-
 use yepiao_store::upkeep::known_key::{self, KnownKey, LOOKUP_PREFIX};
 use yepiao_store::upkeep::sealed::COLUMNS;
 use yepiao_store::{self as store, Connection, StoreError};

@@ -17,8 +17,7 @@ use yepiao_store::upkeep::moving::{self, Move, MoveState};
 use yepiao_store::upkeep::transfer::{self, CopiedTable};
 use yepiao_store::{self as store, Connection, MigrationError, StoreError};
 
-use crate::accounts::audit;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::voting::convening::log;
 
 /// The reason why a move failed.

@@ -5,30 +5,25 @@
 //! petition. The overview therefore has only a part of each community's [`tasks`]: all legal
 //! duties, but no notices and none of the steps before the announcement.
 
-use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
 use yepiao_assembly::duties::{Duty, Law};
 use yepiao_assembly::term::Term;
 use yepiao_assembly::term::proposal::{Proposal, Side};
-use yepiao_store::accounts::community::{self, Community, Filter};
+use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::accounts::office;
-use yepiao_store::text_enum;
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::log::TurnoutRow;
 
 use crate::accounts::access::OfficeAccess;
 use crate::accounts::committee::StoredTerm;
-use crate::accounts::roles::Role;
-use crate::accounts::{communities, community_search};
+use crate::accounts::community_search;
 use crate::base::law;
-use crate::base::prelude::*;
 use crate::governance::duties::{self, CommunityOverviewData};
-use crate::owners::rolls;
 use crate::upkeep::tasks::{self, Area, CommunityFacts, Task, Urgency};
 use crate::voting::balloting::casting::turnout::Turnout;
 use crate::voting::convening::notice_records;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing::{self, FilingWait};
 
 /// Number of communities whose polls are in memory at once.

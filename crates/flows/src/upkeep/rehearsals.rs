@@ -7,18 +7,15 @@
 //! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
 //! deleted after a week.
 
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::accounts::membership::{self, Membership};
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::upkeep::wipe;
 
-use crate::accounts::access::{self, CommunityAccess};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::access;
+use crate::accounts::me;
 use crate::accounts::rehearsal::{MAX_STAFF, add_title_prefix};
 use crate::accounts::roles::Permission;
-use crate::accounts::{communities, me};
-use crate::base::prelude::*;
-use crate::owners::rolls;
+use crate::voting::convening::prelude::*;
 
 /// How long a rehearsal lasts.
 const LIFETIME: TimeDelta = TimeDelta::days(7);

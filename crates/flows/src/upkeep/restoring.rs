@@ -1,12 +1,11 @@
 //! The rules for restoring a backup, which are the same for SQLite and PostgreSQL.
 
-use yepiao_election::language::Text;
 use yepiao_store::upkeep::completeness;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::restoration;
-use yepiao_store::{self as store, Connection, DumpError, MigrationError, StoreError, Timestamp};
+use yepiao_store::{self as store, Connection, DumpError, MigrationError, StoreError};
 
-use crate::accounts::audit;
+use crate::accounts::prelude::*;
 
 /// The number of incomplete tables that a message names.
 const MAX_LISTED_TABLES: usize = 3;

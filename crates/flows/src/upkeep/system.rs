@@ -1,8 +1,7 @@
 //! Operators' actions that concern the whole service.
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::sms_budget::{self, Share};
 
 /// Logs that an operator sends a test message. The phone number is left out, because the log cannot

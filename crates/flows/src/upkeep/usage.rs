@@ -3,8 +3,6 @@
 //! An operator may also be on a community's staff, so messages for petitions appear only in the
 //! service-wide totals.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::message::quiet;
 use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
@@ -14,10 +12,9 @@ use yepiao_store::owners::{message, sms_count};
 use yepiao_store::{Connection, StoreError, TextEnum as _};
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::budgets::{LimitName, Limits, MAX_LIMIT, mib_to_bytes, warning_level};
 use crate::base::files::room::{self, Storage, StorageSpace};
-use crate::base::prelude::*;
 use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
 

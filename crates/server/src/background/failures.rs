@@ -2,10 +2,7 @@
 
 use std::fmt::Display;
 
-use yepiao_flows::{Context, Error};
-use yepiao_store::ids::{CommunityId, NamedListId, PollId};
-
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// What a job was working on.

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
+use yepiao_flows::ResultExt as _;
 use yepiao_flows::base::clock;
-use yepiao_flows::{Error, ResultExt as _};
-use yepiao_store::Timestamp;
 
 use crate::background::schedule::{self, Backlog};
 use crate::background::{backups, ballot_queue, counting, time_stamps, webhooks};
 use crate::outside::gateway;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Jobs that still find work after this many rounds are going in circles.

@@ -16,15 +16,12 @@ use yepiao_flows::upkeep::retention::erasure;
 use yepiao_flows::voting::balloting::casting::reminders;
 use yepiao_flows::voting::balloting::opening::schedule::{self, Timer};
 use yepiao_flows::voting::balloting::opening::voters;
-use yepiao_flows::{Context, Error};
-use yepiao_store::ids::{CommunityId, NamedListId, PollId};
-use yepiao_store::{self as store, TimeDelta, Timestamp};
+use yepiao_store as store;
 
 use crate::background::disk;
 use crate::background::failures::{Subject, read_or_report, report};
 use crate::http::problem;
-use crate::state::clock::to_rfc3339;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Pause between two checks.

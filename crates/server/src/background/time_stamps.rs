@@ -4,13 +4,11 @@
 use std::time::Duration;
 
 use actix_web::web;
-use yepiao_flows::Error;
 use yepiao_flows::voting::convening::time_stamps;
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::StampAuthority;
 use crate::background::failures::{self, Subject};
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Pause between two rounds. Each round fetches at most one timestamp, so that a backlog does not

@@ -1,19 +1,16 @@
 //! Delivers events to webhooks. Each webhook that is due gets its own task, so that a slow receiver
 //! delays only its own events.
 
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use actix_web::rt::task::JoinHandle;
 use actix_web::{rt, web};
 use tokio::sync::oneshot;
 use yepiao_flows::accounts::webhooks::delivery::{self, Attempt, Outcome};
-use yepiao_flows::{Context, Error};
-use yepiao_store::ids::WebhookId;
 
 use crate::background::failures::{self, Subject};
 use crate::outside::gateway::post_event;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Pause between two checks for due webhooks.

@@ -8,20 +8,15 @@ use actix_web::http::header::{AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE};
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
-use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_path_to_error::{Path, Segment};
-use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 
-use crate::Result;
 use crate::http::body_errors;
 use crate::http::document::endpoint::{self, DescribeJson};
 use crate::http::handler_error::HandlerError;
 use crate::http::headers::header_text;
 use crate::http::middleware;
-use crate::http::problem::{Code, Problem};
-use crate::state::service::Service;
+use crate::prelude::*;
 
 /// Default size limit: 64 KiB. Routes that accept larger bodies set their own limit.
 pub const DEFAULT_MAX_BYTES: usize = 64 * 1024;

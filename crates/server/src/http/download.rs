@@ -1,7 +1,5 @@
 //! Sends large files, with support for resuming ([`RequestedRange`]) and caching (`ETag`).
 
-use std::sync::Arc;
-
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -10,8 +8,8 @@ use yepiao_store::base::file::File;
 use crate::background::counting::{CachedFile, FileBody};
 use crate::http::headers::build_etag;
 use crate::http::range::RequestedRange;
+use crate::prelude::*;
 use crate::state::annex_cache;
-use crate::{Answer, Call, Code};
 
 /// Allows the browser's built-in viewer to show the file, and blocks everything else. `sandbox` is
 /// not used because it disables the PDF viewer.

@@ -1,11 +1,10 @@
 //! The error type of route handlers. It also wraps the errors of flows.
 
-use yepiao_election::language::Text;
-use yepiao_flows::{Error, InternalError, InvalidField, Refusal};
+use yepiao_flows::{InternalError, InvalidField};
 use yepiao_store::StoreError;
 
 use crate::http::body_errors;
-use crate::http::problem::Code;
+use crate::prelude::*;
 use crate::state::transaction::Retryable;
 
 /// Why a handler fails. [`Call::problem`](super::call::Call::problem) converts it to a response.

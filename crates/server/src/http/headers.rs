@@ -5,9 +5,8 @@ use std::str;
 use actix_web::HttpRequest;
 use actix_web::http::header::{self, HeaderMap, HeaderName};
 use yepiao_crypto::hash::Digest;
-use yepiao_flows::Refusal;
 
-use crate::http::problem::Code;
+use crate::prelude::*;
 
 /// Apache and Caddy append one of these to the ETag of a response that they compress.
 const COMPRESSION_SUFFIXES: [&str; 3] = ["-gzip", "-br", "-zstd"];

@@ -7,9 +7,8 @@ use actix_web::HttpRequest;
 use actix_web::dev::ResourceDef;
 use actix_web::http::Method;
 use utoipa::openapi::{OpenApi, PathItem};
-use yepiao_election::language::Text;
 
-use crate::http::problem::{Code, Problem};
+use crate::prelude::*;
 
 /// No route has more segments. Anybody can cause a search, so the rest of a path is ignored.
 const MAX_SEGMENTS: usize = 12;

@@ -15,11 +15,10 @@ use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse, ResponseErro
 use percent_encoding::percent_decode_str;
 
 use crate::http::headers::list_items;
-use crate::http::problem::{Code, Problem, add_security_headers};
+use crate::http::problem::add_security_headers;
 use crate::http::request_id::{RequestId, new_request_id};
-use crate::state::clock::to_rfc3339;
+use crate::prelude::*;
 use crate::state::guide::Source;
-use crate::state::service::Service;
 
 /// The value of a warning header that the demo adds to every response.
 const DEMO_WARNING: &str =

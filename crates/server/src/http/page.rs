@@ -6,9 +6,8 @@ pub use actix_web::web::Path as PathParams;
 pub use actix_web::web::Query as QueryParams;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use yepiao_macros::{paged, query_params, response};
 
-use crate::http::problem::Code;
+use crate::prelude::*;
 
 const DEFAULT_LIMIT: i64 = 50;
 pub const MAX_LIMIT: i64 = 200;

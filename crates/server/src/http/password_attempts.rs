@@ -1,14 +1,11 @@
 //! Checks a staff member's password during a request, and counts the attempt.
 
-use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::accounts::password::Password;
 use yepiao_flows::accounts::sign_in::{self, SignInAttempt};
-use zeroize::Zeroizing;
 
-use crate::http::call::{Call, StaffCall};
-use crate::http::problem::Problem;
 use crate::http::session::read_origin;
+use crate::prelude::*;
 
 /// Applies the rate limit to a request that repeats the caller's password, and returns their login.
 pub async fn begin_reauthentication(

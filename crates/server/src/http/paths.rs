@@ -2,9 +2,8 @@
 
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::convening::polls::Poll;
-use yepiao_macros::path_params;
-use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId, PollId};
 
+use crate::prelude::*;
 use crate::state::urls::percent_encode;
 
 /// Path parameters of a community.

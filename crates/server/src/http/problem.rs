@@ -5,18 +5,15 @@
 use actix_web::http::StatusCode;
 use actix_web::http::header::{self, HeaderMap, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, ResponseError};
-use yepiao_election::language::{Language, Text};
-use yepiao_flows::{Description, Explanation, FieldError, InvalidField, Refusal, refusals};
-use yepiao_macros::response;
-use yepiao_store::Timestamp;
+use yepiao_election::language::Language;
+use yepiao_flows::{Description, Explanation, InvalidField, refusals};
 
-use crate::Rfc3339;
 use crate::http::call::{MAX_IDEMPOTENCY_KEY_LEN, read_bearer_token};
 use crate::http::headers::header_text;
 use crate::http::page::MAX_LIMIT;
 use crate::http::problem_hints::build_hint;
 use crate::http::request_id::request_id;
-use crate::state::clock::to_rfc3339;
+use crate::prelude::*;
 
 refusals! {
     /// The reason for an error response. It contains only what the caller may know.

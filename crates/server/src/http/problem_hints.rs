@@ -3,12 +3,10 @@
 
 use actix_web::HttpRequest;
 use yepiao_assembly::course::CourseRefusal;
-use yepiao_election::language::Text;
-use yepiao_flows::Refusal;
 
 use crate::http::document::is_election_operation;
-use crate::http::problem::Code;
 use crate::http::router::{find_operation_id, find_policy};
+use crate::prelude::*;
 
 const GRANT_ROLE: Text = [
     "用 `POST …/{community}/invitations` 邀请，再用 `POST …/invitations/accept`（新账号）或 `POST …/invitations/join`（已有账号）接受，即可获得角色。",

@@ -6,13 +6,11 @@ use std::sync::LazyLock;
 
 use actix_web::http::Method;
 use maud::{DOCTYPE, Html, html};
-use yepiao_election::language::Text;
-use yepiao_flows::{Description, Refusal, Samples as _};
+use yepiao_flows::{Description, Samples as _};
 
 use crate::http::problem::describe_refusal;
 use crate::http::problem_hints::find_hint;
-use crate::http::reply;
-use crate::{Answer, Call, Code, Router};
+use crate::prelude::*;
 
 const STYLE: &str = "body { font: 1rem/1.6 system-ui, sans-serif; max-width: 44rem; \
                      margin: 2rem auto; padding: 0 1rem } section { margin: 2rem 0 }";

@@ -6,11 +6,10 @@ use actix_web::{HttpRequest, web};
 use serde_json::Value;
 use utoipa::openapi::OpenApi;
 use utoipa::openapi::path::ParameterIn;
-use yepiao_election::language::Text;
 use yepiao_flows::InvalidField;
 
-use crate::http::problem::{Code, Problem};
 use crate::http::{body_errors, document};
+use crate::prelude::*;
 
 /// The query parameters of all routes. serde does not say which parameter has the wrong type, so
 /// their schemas are used to find it.

@@ -6,16 +6,13 @@ use std::io;
 use actix_web::body::BoxBody;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, HttpResponseBuilder};
-use serde::Serialize;
 use yepiao_crypto::hash::Digest;
-use yepiao_flows::Refusal;
 use yepiao_flows::ResultExt as _;
-use yepiao_flows::accounts::idempotency::Reply;
 
-use crate::Result;
 use crate::http::call::ReplyOrRefusal;
 use crate::http::headers::build_etag;
 use crate::http::stream::StreamingBody;
+use crate::prelude::*;
 use crate::render::print::Document;
 
 const PAGE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";

@@ -11,13 +11,8 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::known_browsers::BrowserSecret;
 use yepiao_flows::accounts::session::SessionTokens;
 use yepiao_flows::accounts::sign_in_log::Origin;
-use yepiao_macros::response;
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::Rfc3339;
-use crate::http::call::{Answer, Call};
-use crate::http::problem::Code;
-use crate::state::clock::to_rfc3339;
+use crate::prelude::*;
 use crate::state::token::LIFETIME_SECS;
 
 pub const COOKIE_NAME: &str = "yepiao_refresh";

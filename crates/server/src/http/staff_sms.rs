@@ -1,13 +1,9 @@
 //! Sends SMS messages to staff members during a request. No database connection is held while
 //! waiting for the provider.
 
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::second_factor::CodeRecipient;
-use yepiao_store::ids::AccountId;
 
-use crate::http::call::{Answer, Call};
-use crate::http::problem::Problem;
-use crate::http::reply;
+use crate::prelude::*;
 use crate::views::staff_codes::StaffCodeSent;
 
 pub async fn send_code(call: &Call, recipient: CodeRecipient) -> Result<StaffCodeSent, Problem> {

@@ -2,14 +2,9 @@
 //! a petition initiator. The service sets them, because browsers soon discard data stored by scripts. Each is limited to one
 //! path of one community, and to requests from the service's own pages.
 
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::remembered::{NewCookie, SEPARATOR};
-use yepiao_store::ids::CommunityId;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
-use crate::http::call::Call;
-use crate::http::reply;
+use crate::prelude::*;
 
 /// A request's cookies of one kind, with what is needed to set one inside a transaction.
 pub struct VisitorCookie {

@@ -30,10 +30,9 @@
 //! whose vote it is: 「您正在为自己的投票确认身份。链接是别人发来的，请关闭。」
 
 use yepiao_flows::base::secrets::Secrets;
-use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
+use crate::prelude::*;
 use crate::state::keys::Keys;
 use crate::state::start_fault::StartFault;
 use crate::state::urls;

@@ -9,12 +9,11 @@
 //!   with that key.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use ring::hmac;
 use yepiao_flows::base::secrets::KeyRing;
-use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
+
+use crate::prelude::*;
 
 /// Maximum difference between a request's timestamp and the clock, in seconds. Requests outside it
 /// are refused, to limit replays.

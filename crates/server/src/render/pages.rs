@@ -19,11 +19,9 @@ use actix_web::{
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::convening::polls;
-use yepiao_store::ids::{CommunityId, PollId};
 
-use crate::http::call::Call;
 use crate::http::headers::header_text;
-use crate::http::problem::{Code, Problem};
+use crate::prelude::*;
 use crate::render::page_files::{
     API_DOCS_PAGE, CAMERA_PAGES, COMMUNITY_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
     VERIFIER_PAGE,
@@ -32,7 +30,6 @@ use crate::render::share_card;
 use crate::render::site::privacy::{self, Recipients};
 use crate::render::site::privacy_path;
 use crate::render::static_file::{StaticFile, serve_file};
-use crate::state::service::Service;
 
 /// Content security policy of the pages. They may load from and connect to this service only, and
 /// may not run inline scripts. Pictures may also come from `data:` (QR codes drawn by a page) and

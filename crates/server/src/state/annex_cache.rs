@@ -2,15 +2,13 @@
 //! contract, it is decrypted once, and slow downloads do not keep copies of it in memory.
 
 use std::io::Write as _;
-use std::sync::Arc;
 
 use yepiao_flows::voting::convening::annexes;
-use yepiao_flows::{Error, write_error};
+use yepiao_flows::write_error;
 use yepiao_store::base::file::File;
 
-use crate::Result;
 use crate::background::counting::CachedFile;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Returns the content of a public attachment.

@@ -4,13 +4,10 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
-use serde::{Deserialize, Serialize};
 use yepiao_election::rules::Identification;
 use yepiao_flows::voting::balloting::casting::session::IdentifiedVoter;
-use yepiao_macros::response;
-use yepiao_store::ids::{CastSessionId, PollId, SlipId};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::prelude::*;
 use crate::state::token::{TokenService, is_current};
 
 /// Lifetime of a token in seconds. The voter gets a new token by proving possession of the

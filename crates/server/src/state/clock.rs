@@ -3,17 +3,15 @@
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicI64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
 use std::{fmt, io};
 
-use serde::{Serialize, Serializer};
+use serde::Serializer;
 use utoipa::openapi::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
-use yepiao_election::language::Text;
 use yepiao_enums::impl_schema;
-use yepiao_flows::{FieldError, Refusal};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::prelude::*;
 use crate::state::simulation::StandingClock;
 
 /// The time source of a service.

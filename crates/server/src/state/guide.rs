@@ -6,11 +6,11 @@ use std::net::IpAddr;
 
 use actix_web::HttpRequest;
 use actix_web::http::header::{HOST, HeaderName, ORIGIN};
-use serde::Deserialize;
 use serde_json::Value;
-use utoipa::ToSchema;
-use yepiao_election::language::{Language, Text};
-use yepiao_flows::{self as flows, Context};
+use yepiao_election::language::Language;
+use yepiao_flows as flows;
+
+use crate::prelude::*;
 
 /// Where a request comes from.
 #[derive(Debug, Clone, Default)]

@@ -4,15 +4,14 @@
 use std::hash::Hash;
 use std::net::{IpAddr, Ipv6Addr};
 use std::num::NonZeroU32;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use governor::middleware::NoOpMiddleware;
 use governor::state::keyed::DefaultKeyedStateStore;
 use governor::{Quota, RateLimiter};
-use yepiao_store::ids::AccountId;
 
+use crate::prelude::*;
 use crate::state::clock::Clock;
 use crate::state::simulation::StandingClock;
 

@@ -3,9 +3,7 @@
 
 use std::fmt::Debug;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_macros::request;
+use crate::prelude::*;
 
 /// How far to take a poll. The variants are in chronological order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize, ToSchema)]

@@ -11,11 +11,10 @@ use jsonwebtoken::errors::{Error, ErrorKind};
 use jsonwebtoken::signature::{Error as SignatureError, Signer, Verifier};
 use jsonwebtoken::{Algorithm, AlgorithmFamily, DecodingKey, EncodingKey, Header, Validation};
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_flows::base::secrets::Secrets;
-use yepiao_store::ids::{AccountId, SessionId};
-use yepiao_store::{TimeDelta, Timestamp};
+
+use crate::prelude::*;
 
 pub(crate) const LIFETIME_SECS: i64 = 15 * 60;
 const AUDIENCE: &str = "staff";

@@ -1,11 +1,10 @@
 //! The JSON types for a poll's scope, attachments and offers. They have the same structure as in
 //! `package.json`.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package;
-use yepiao_macros::{convert, request, response};
+
+use crate::prelude::*;
 
 /// A whole building, or one of its stairwells.
 #[convert(into = package::Part)]

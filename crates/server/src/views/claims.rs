@@ -1,17 +1,12 @@
 //! Owner registrations, as shown to the person who submitted them, and their second review.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_flows::owners::claims;
 use yepiao_flows::voting::balloting::late_owners::{OwnerChange, Verdict};
-use yepiao_macros::{convert, response};
-use yepiao_store::ids::AccountId;
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::voting::late_owner::LateOwnerState;
-use zeroize::Zeroizing;
 
+use crate::prelude::*;
 use crate::views::rolls::Unit;
-use crate::{Rfc3339, to_rfc3339};
 
 /// An owner registration that the caller submitted.
 #[response]

@@ -1,12 +1,9 @@
 //! The disclosure that accompanies a result.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_election::disclosure::{Disclosure, Level, Line};
 use yepiao_flows::voting::results::disclosure::second_tally::SecondTally;
-use yepiao_macros::{convert, response};
 
-use crate::views::polls::BilingualText;
+use crate::prelude::*;
 
 /// What the current result did not count, which legal periods were shortened, and whether this
 /// could change the outcome.

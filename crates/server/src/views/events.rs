@@ -1,9 +1,8 @@
 //! An event, as the feed returns it and a webhook posts it.
 
 use yepiao_flows::accounts::events::{Event, EventType};
-use yepiao_macros::response;
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::prelude::*;
 
 /// Something that happened in a community.
 #[response]

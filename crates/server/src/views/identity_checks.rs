@@ -1,15 +1,10 @@
 //! Identity checks, as owners and staff see them.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::channels::approval::Method;
 use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
-use yepiao_macros::{convert, response};
 use yepiao_store::owners::identity_check::CheckEnd;
 
-use crate::Rfc3339;
-use crate::state::clock::to_rfc3339;
-use crate::views::polls::BilingualText;
+use crate::prelude::*;
 
 #[convert(into = Method)]
 #[derive(Clone, Copy, Deserialize, ToSchema)]

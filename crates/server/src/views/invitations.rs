@@ -2,12 +2,9 @@
 
 use yepiao_flows::accounts::invite::{self, InvitationLink, InvitationState};
 use yepiao_flows::accounts::staff;
-use yepiao_macros::response;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::invitation::{self, Grant};
 
-use crate::state::service::Service;
-use crate::{Rfc3339, to_rfc3339};
+use crate::prelude::*;
 
 /// A one-time link. It cannot be shown again.
 #[response]

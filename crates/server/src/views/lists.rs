@@ -1,7 +1,5 @@
 //! The JSON types for consultations that several route modules share.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::duties::CompanyDecision;
@@ -9,17 +7,14 @@ use yepiao_assembly::list::disclosure::{Disclosure, HeadCount, Remark};
 use yepiao_assembly::list::{Answer, Purpose, Question, QuestionTotals, State, Totals};
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
+use yepiao_flows::Result;
 use yepiao_flows::governance::lists::{NamedList, caveats, ending, steps, trace};
-use yepiao_flows::{Context, Error, Result};
-use yepiao_macros::{convert, path_params, response};
-use yepiao_store::ids::{CommunityId, NamedListId};
 
+use crate::prelude::*;
 use crate::views::PeopleAndArea;
 use crate::views::agenda::{Annex, ScopePart, convert_all};
-use crate::views::polls::BilingualText;
 use crate::views::receipts::ListSignedEnd;
 use crate::views::take_downs::TakeDownMark;
-use crate::{Rfc3339, to_rfc3339};
 
 /// Path parameters of a consultation.
 #[path_params]

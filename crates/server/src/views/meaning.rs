@@ -1,10 +1,10 @@
 //! The JSON type for what an agenda item means.
 
-use serde::Deserialize;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::fund::ShareBasis;
 use yepiao_assembly::meaning;
-use yepiao_macros::response;
+
+use crate::prelude::*;
 
 /// The effect of an agenda item, independent of its wording. Fields that do not apply to the item's
 /// subject are ignored.

@@ -31,15 +31,11 @@ pub mod voters;
 
 use yepiao_assembly::message::delivery::Failure as MessageFailure;
 use yepiao_assembly::notice;
-use yepiao_election::language::Text;
 use yepiao_election::weight::Weight;
-use yepiao_flows::Refusal;
-use yepiao_macros::{convert, request, response};
-use yepiao_store::Timestamp;
 use yepiao_store::owners::message;
 use yepiao_store::owners::message::{MessageStatus, Topic};
 
-use crate::Rfc3339;
+use crate::prelude::*;
 use crate::state::clock::parse_time_field;
 
 /// A number of people and the total area that they own, in 0.01 m².

@@ -1,10 +1,9 @@
 //! Nominations as listed on the My Home page.
 
 use yepiao_flows::voting::convening::nominations::ListedNomination;
-use yepiao_macros::{convert, response};
 use yepiao_store::voting::nomination::NominationStatus;
 
-use crate::Rfc3339;
+use crate::prelude::*;
 
 /// An owner's newest nomination in one poll.
 #[convert(from = ListedNomination)]

@@ -4,12 +4,10 @@ use yepiao_flows::governance::issues::approval::HeldReplies;
 use yepiao_flows::governance::issues::own::OwnIssue;
 use yepiao_flows::owners::raisers::Addition;
 use yepiao_flows::voting::results::own_objections::OwnObjection;
-use yepiao_macros::{convert, request, response};
 use yepiao_store::governance::issue::{IssueState, Party};
 use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
-use zeroize::Zeroizing;
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::prelude::*;
 
 /// An issue or an objection to a consultation, as shown to the owner who raised it.
 #[response(as = OwnIssue)]

@@ -1,17 +1,13 @@
 //! A poll's proposed schedule and its warnings, as shown in the timeline and in the preview of a
 //! step.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::plan::Stage;
-use yepiao_flows::Refusal;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::guidance::review::{Concern, WarnedStep};
-use yepiao_macros::{convert, response};
 
-use crate::Rfc3339;
 use crate::http::problem;
-use crate::views::polls::BilingualText;
+use crate::prelude::*;
 
 /// One phase of a poll with its actual or proposed dates. All dates are local.
 #[response]

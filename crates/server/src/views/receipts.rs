@@ -2,9 +2,8 @@
 
 use yepiao_flows::governance::lists::receipts::IssuedReceipt;
 use yepiao_flows::governance::lists::signed_end::EndSummary;
-use yepiao_macros::{convert, response};
 
-use crate::Rfc3339;
+use crate::prelude::*;
 
 /// The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
 /// what the service accepted.

@@ -2,9 +2,8 @@
 
 use yepiao_flows::voting::balloting::casting::request_states::{RequestProgress, RequestState};
 use yepiao_flows::voting::balloting::casting::requests::Way;
-use yepiao_macros::response;
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::prelude::*;
 
 /// The status of a request for a slip or a paper ballot. It does not reveal whether the household
 /// has voted.

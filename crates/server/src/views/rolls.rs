@@ -1,16 +1,12 @@
 //! The units and voters of a roll, as shown to the public.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAddress, UnitUse};
 use yepiao_election::weight::Weight;
 use yepiao_flows::owners::rolls::{official_totals, unknown};
 use yepiao_flows::voting::balloting::late_owners::Disclosure;
-use yepiao_macros::{convert, paged, query_params, response};
 
-use crate::Rfc3339;
 use crate::http::page::PageQuery;
-use crate::http::problem::Code;
+use crate::prelude::*;
 
 /// The size of the whole community according to an official document. Parking spaces are included
 /// only if the roll counts them.

@@ -1,13 +1,8 @@
 //! A ruling, as the public result and the staff's overview show it.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Refusal;
 use yepiao_flows::voting::results::rulings::{self, RulingKind, RulingState};
-use yepiao_macros::{convert, response};
 
-use crate::Rfc3339;
-use crate::state::clock::to_rfc3339;
+use crate::prelude::*;
 
 /// The document with which a court or an authority annulled a decision.
 #[convert(from = rulings::Order)]

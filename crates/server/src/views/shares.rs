@@ -3,10 +3,9 @@
 use yepiao_assembly::fund::Cost;
 use yepiao_election::roll::{UnitAddress, UnitUse};
 use yepiao_flows::voting::convening::shares::{ShareTable, UnitShares, VoterShare};
-use yepiao_macros::response;
 
 use crate::http::page::Page;
-use crate::views::rolls::Address;
+use crate::prelude::*;
 
 /// The costs of a poll, and a page of the units over which they are split by area. All shares are
 /// estimates.

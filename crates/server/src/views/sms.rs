@@ -1,12 +1,9 @@
 //! Tells a client that the code it requested will not arrive.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::sms_health;
 
-use crate::Call;
-use crate::http::problem::Problem;
+use crate::prelude::*;
 
 /// Present only if the service cannot send such codes to anyone. With `no_provider`, it has no SMS,
 /// so use a method that needs no code. With `outage`, the code is sent if the problem is fixed

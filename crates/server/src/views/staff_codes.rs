@@ -1,9 +1,8 @@
 //! Verification codes sent to staff members.
 
 use yepiao_flows::owners::codes::staff::IssuedCode;
-use yepiao_macros::response;
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::prelude::*;
 
 /// Confirms that a verification code was sent by SMS.
 #[response]

@@ -3,12 +3,11 @@
 use std::collections::HashMap;
 
 use yepiao_assembly::relay::Enterer;
+use yepiao_flows::Result;
 use yepiao_flows::governance::take_downs::{self, Mark};
-use yepiao_flows::{Context, Result};
-use yepiao_macros::response;
 use yepiao_store::governance::take_down::{Ground, Scope};
 
-use crate::{Rfc3339, to_rfc3339};
+use crate::prelude::*;
 
 /// A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
 #[response]

@@ -4,11 +4,10 @@ use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::upkeep::tasks::{Area, Task, Urgency};
-use yepiao_macros::response;
 use yepiao_store::voting::poll_step::StepAction;
 
+use crate::prelude::*;
 use crate::views::law::Citation;
-use crate::views::polls::BilingualText;
 
 /// A task that can be done now in a community.
 #[response(as = EstateTask)]

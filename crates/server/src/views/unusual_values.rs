@@ -1,9 +1,8 @@
 //! The values of a flat that staff can confirm although they are unusual.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::RowCode;
-use yepiao_macros::convert;
+
+use crate::prelude::*;
 
 /// An error about a flat that staff can overrule. An import holds a row for review with the same
 /// code.

@@ -6,15 +6,13 @@ use yepiao_flows::voting::balloting::opening::deliveries::{
 };
 use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::paper::{PaperState, PaperSummary};
-use yepiao_macros::{convert, request, response};
 use yepiao_store::owners::claim;
 use yepiao_store::owners::claim::{Basis, ClaimStatus, RejectionReason};
 use yepiao_store::voting::paper::InvalidReason;
 use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 
-use crate::Rfc3339;
-use crate::state::clock::to_rfc3339;
-use crate::views::rolls::{Address, Unit};
+use crate::prelude::*;
+use crate::views::rolls::Unit;
 
 /// An owner registration, without personal data.
 #[response]

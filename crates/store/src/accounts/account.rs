@@ -3,8 +3,7 @@
 use std::collections::HashMap;
 
 use crate::base::prelude::*;
-use crate::ids::AccountId;
-use crate::{Connection, Result, Timestamp, load_in_batches, plus_one, table};
+use crate::{load_in_batches, plus_one};
 
 table! {
     /// Somebody who can sign in.

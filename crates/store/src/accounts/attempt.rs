@@ -3,7 +3,7 @@
 use self::sign_in_attempts::dsl;
 use crate::base::clock::latest_credible;
 use crate::base::prelude::*;
-use crate::{Connection, Result, Timestamp, plus_one, table};
+use crate::plus_one;
 
 table! {
     /// The counter of sign-in attempts for one login.

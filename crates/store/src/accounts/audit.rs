@@ -3,8 +3,7 @@
 use std::ops::RangeInclusive;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, plus_one, table, write};
+use crate::{BATCH_SIZE, plus_one, write};
 
 table! {
     /// An entry of the audit log. It never changes ([`crate::base::guards`]).

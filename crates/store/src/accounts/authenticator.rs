@@ -1,9 +1,8 @@
 //! The encrypted state of each account's authenticator app.
 
 use self::authenticators::dsl;
+
 use crate::base::prelude::*;
-use crate::ids::AccountId;
-use crate::{Connection, Result};
 
 diesel::table! {
     authenticators (id) {

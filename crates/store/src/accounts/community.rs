@@ -7,8 +7,7 @@ use crate::accounts::membership::memberships;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::search::{Pattern, matches_pattern};
-use crate::ids::{AccountId, CommunityId, OfficeId};
-use crate::{Connection, Result, StoredDate, Timestamp, plus_one, table};
+use crate::{StoredDate, plus_one};
 
 table! {
     pub struct Community in communities (id) {

@@ -1,8 +1,6 @@
 //! The rules that a community has adopted.
 
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result};
 
 diesel::table! {
     community_rules (community_id) {

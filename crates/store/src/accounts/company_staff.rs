@@ -2,8 +2,6 @@
 
 use crate::accounts::account::accounts;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp};
 
 /// An account of the property company.
 #[derive(Queryable)]

@@ -1,8 +1,6 @@
 //! The history of staff accounts: who could have used them, and under which names.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     pub enum EventKind {

@@ -4,8 +4,7 @@ use yepiao_crypto::hash::Digest;
 
 use crate::accounts::community::communities;
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, EventId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::plus_one;
 
 column_enum! {
     /// What happened. Later releases may add types.

@@ -1,7 +1,6 @@
 //! Public holidays entered by an operator, stored by year.
 
 use crate::base::prelude::*;
-use crate::{Connection, Result};
 
 diesel::table! {
     holiday_years (year) {

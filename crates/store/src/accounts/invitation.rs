@@ -2,8 +2,7 @@
 
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId, PollId};
-use crate::{Connection, Result, TextEnum, Timestamp, column_enum, table, text_column};
+use crate::{TextEnum, text_column};
 
 column_enum! {
     /// Why a link became invalid before it expired.

@@ -1,9 +1,8 @@
 //! Browsers in which an account has passed two-factor authentication.
 
 use self::known_browsers::dsl;
+
 use crate::base::prelude::*;
-use crate::ids::AccountId;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     pub struct KnownBrowser in known_browsers (id) {

@@ -4,8 +4,6 @@ use diesel::dsl::count_star;
 
 use crate::accounts::audit::audit_entries::{self, dsl};
 use crate::base::prelude::*;
-use crate::ids::AccountId;
-use crate::{Connection, Result, Timestamp};
 
 /// How many entries with one of these actions each account has in a chain, since `since`.
 pub fn count_by_account(

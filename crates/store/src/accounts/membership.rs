@@ -5,8 +5,7 @@ use yepiao_assembly::role::Role as Office;
 use crate::accounts::account::accounts;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::plus_one;
 
 column_enum! {
     #[derive(PartialOrd, Ord)]

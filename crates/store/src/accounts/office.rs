@@ -4,8 +4,7 @@ use crate::accounts::account::accounts;
 use crate::accounts::community::communities;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, OfficeId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::plus_one;
 
 column_enum! {
     pub enum OfficeKind {

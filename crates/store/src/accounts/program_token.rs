@@ -1,9 +1,8 @@
 //! API tokens.
 
 use self::program_tokens::dsl;
+
 use crate::base::prelude::*;
-use crate::ids::{AccountId, ProgramTokenId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What an API token can be used for.

@@ -1,8 +1,8 @@
 //! The switch for staff two-factor authentication, which is on if the table has a row.
 
 use self::second_factor::dsl;
+
 use crate::base::prelude::*;
-use crate::{Connection, Result, Timestamp};
 
 diesel::table! {
     second_factor (id) {

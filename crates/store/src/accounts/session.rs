@@ -1,8 +1,6 @@
 //! Staff sessions and their refresh tokens.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, SessionId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// Why a session ended before it expired.

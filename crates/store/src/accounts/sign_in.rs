@@ -1,9 +1,8 @@
 //! The log of sign-ins.
 
 use self::sign_ins::dsl;
+
 use crate::base::prelude::*;
-use crate::ids::{AccountId, SessionId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// An event in an account's sign-in history.

@@ -3,7 +3,7 @@
 use self::staff_codes::dsl;
 use crate::base::prelude::*;
 use crate::owners::code::code_limits;
-use crate::{Connection, Result, Timestamp, column_plus, plus_one, table};
+use crate::{column_plus, plus_one};
 
 table! {
     /// Both digests are computed with a secret key.

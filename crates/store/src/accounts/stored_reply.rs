@@ -1,7 +1,6 @@
 //! Stored replies for `Idempotency-Key`.
 
 use crate::base::prelude::*;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// A response that is stored for an idempotency key.

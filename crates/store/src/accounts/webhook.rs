@@ -2,8 +2,7 @@
 
 use crate::accounts::feed::feeds;
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, WebhookId};
-use crate::{Connection, Result, TimeDelta, Timestamp, plus_one, table};
+use crate::{TimeDelta, plus_one};
 
 table! {
     #[derive(Clone)]

@@ -1,8 +1,8 @@
 //! The limits that an operator has set on the System page.
 
 use self::budget_limits::dsl;
+
 use crate::base::prelude::*;
-use crate::{Connection, Result, column_enum, table};
 
 /// Used instead of a community's id in rows that apply to the whole service.
 pub const SERVICE_SCOPE: &str = "service";

@@ -3,7 +3,6 @@
 use diesel::sql_types::{BigInt, Text};
 
 use crate::base::prelude::*;
-use crate::{Connection, Result};
 
 #[derive(QueryableByName)]
 pub(crate) struct TextRow {

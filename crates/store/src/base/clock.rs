@@ -1,8 +1,8 @@
 //! Stores the latest clock time that the service has observed.
 
 use self::clock::dsl;
+use crate::TimeDelta;
 use crate::base::prelude::*;
-use crate::{Connection, Result, TimeDelta, Timestamp};
 
 /// Id of the table's only row.
 const ROW_ID: i64 = 1;

@@ -5,7 +5,6 @@ use std::path::Path;
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 
-use crate::Connection;
 use crate::base::error::StoreError;
 use crate::base::prelude::*;
 

@@ -2,8 +2,6 @@
 
 use crate::base::prelude::*;
 use crate::base::stored_bytes;
-use crate::ids::{CommunityId, FileId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kind of object that a file belongs to.

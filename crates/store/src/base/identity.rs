@@ -6,8 +6,8 @@ use diesel::dsl::sql;
 use diesel::sql_types::{Integer, Text};
 
 use self::database_identity::dsl;
+
 use crate::base::prelude::*;
-use crate::{Connection, Result};
 
 /// Id of the table's only row.
 const ROW_ID: i64 = 1;

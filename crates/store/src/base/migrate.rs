@@ -14,7 +14,6 @@ use crate::base::connection::write;
 use crate::base::error::StoreError;
 use crate::base::prelude::*;
 use crate::base::{catalog, guards, storage};
-use crate::{Connection, Result};
 
 /// The key of the advisory lock that every instance takes when it starts. It is "yepiao" in ASCII,
 /// which other users of the PostgreSQL server are unlikely to use.

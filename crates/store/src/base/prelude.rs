@@ -1,4 +1,4 @@
-//! The diesel imports for queries. [`RunTypeErased`] replaces [`diesel::RunQueryDsl`], because it
+//! The imports for queries. [`RunTypeErased`] replaces [`diesel::RunQueryDsl`], because it
 //! compiles faster.
 //!
 //! Diesel compiles the code that prepares, binds and runs a statement once for each type of query
@@ -18,8 +18,9 @@ pub(crate) use diesel::{
     Selectable, SelectableHelper,
 };
 
-use crate::Result;
 use crate::base::connection::{AnyConnection, MultiBackend};
+pub(crate) use crate::ids::*;
+pub(crate) use crate::{Connection, Result, Timestamp, column_enum, table};
 
 /// Any statement whose rows have the SQL type `R`.
 pub(crate) struct BoxedStatement<'q, R>(Box<dyn QueryFragment<MultiBackend> + 'q>, PhantomData<R>);

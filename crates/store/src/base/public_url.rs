@@ -3,7 +3,6 @@
 use diesel::connection::SimpleConnection as _;
 
 use crate::base::prelude::*;
-use crate::{Connection, Result};
 
 /// Two instances may start at once, and neither must fail.
 const ENSURE_ROW_SQL: &str =

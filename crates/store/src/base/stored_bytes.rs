@@ -9,11 +9,10 @@ use self::stored_bytes::dsl;
 use crate::accounts::community::communities;
 use crate::base::file::files;
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, PollId};
+use crate::column_plus;
 use crate::owners::roll_import::{ImportStatus, roll_imports};
 use crate::owners::roll_unit::roll_units;
 use crate::voting::visit::door_photos;
-use crate::{Connection, Result, column_plus, table};
 
 // Both engines take `octet_length` from the row's header, without reading the value.
 const PHOTO_BYTES_SQL: &str = "CAST(coalesce(sum(octet_length(sealed) * 3 / 4), 0) AS BIGINT)";

@@ -1,13 +1,11 @@
 //! Sends several changes to PostgreSQL as one statement, because for a single row the round trip
 //! costs more than the work.
 
-use diesel::QueryResult;
 use diesel::query_builder::{AstPass, Query, QueryFragment};
 use diesel::query_dsl::methods::LoadQuery;
 
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::{Connection, Result};
 
 /// An `INSERT`, `UPDATE` or `DELETE` without `RETURNING`.
 pub(crate) type Change<'q> = &'q dyn QueryFragment<MultiBackend>;

@@ -4,8 +4,7 @@ use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::ids::{BoardEntryId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, load_where_in, table};
+use crate::load_where_in;
 
 column_enum! {
     /// Whether an entry or its files were taken down.

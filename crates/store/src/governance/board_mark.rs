@@ -2,8 +2,6 @@
 //! restore.
 
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     pub struct BoardMark in board_marks (community_id, next_number) {

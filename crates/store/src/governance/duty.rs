@@ -4,17 +4,16 @@ use diesel::dsl::{max, min};
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::course::Phase;
 
+use crate::StoredDate;
 use crate::accounts::company_staff::company_staff;
 use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
 use crate::governance::board::{BoardEntryRow, board_entries};
 use crate::governance::meeting::{MeetingState, meetings};
 use crate::governance::named_list::{ListRow, StoredListState, named_lists};
-use crate::ids::{CommunityId, MeetingId, NamedListId, PollId, TermId};
 use crate::voting::count::results;
 use crate::voting::poll::polls;
 use crate::voting::poll_origin::poll_origins;
-use crate::{Connection, Result, StoredDate, Timestamp};
 
 const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
 const ABOUT_RULES: [&str; 2] =

@@ -1,8 +1,6 @@
 //! Ticks: records that somebody has marked a legal duty as done.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The owner of a list of duties. The committee and the supervisor can each tick only their own

@@ -8,11 +8,8 @@ use diesel::sql_types::Bool;
 
 use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::upkeep::task::Backlog;
-use crate::{
-    Connection, Result, StoredDate, Timestamp, column_enum, load_where_in, plus_one, table,
-};
+use crate::{StoredDate, load_where_in, plus_one};
 
 /// Matches the `handling` of an issue with a reply that awaits approval. A reply's text cannot
 /// match, because its quotation marks are escaped.

@@ -1,8 +1,6 @@
 //! The signed tallies of named lists, and records of which responses survived a database restore.
 
 use crate::base::prelude::*;
-use crate::ids::{BoardEntryId, NamedListId};
-use crate::{Connection, Result, table};
 
 table! {
     pub struct EndRow in list_ends (id) {

@@ -1,8 +1,6 @@
 //! The split of a recorded vote's cost between the flats that pay.
 
 use crate::base::prelude::*;
-use crate::ids::NamedListId;
-use crate::{Connection, Result, table};
 
 table! {
     /// The cost shares of one named list.

@@ -1,8 +1,7 @@
 //! The meetings of owners' committees.
 
+use crate::StoredDate;
 use crate::base::prelude::*;
-use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
-use crate::{Connection, Result, StoredDate, Timestamp, column_enum, table};
 
 column_enum! {
     pub enum MeetingState {

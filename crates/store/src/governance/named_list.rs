@@ -5,9 +5,8 @@ use diesel::dsl::{count_star, max, min};
 use yepiao_assembly::list::Purpose;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::upkeep::task::Backlog;
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
+use crate::{load_in_batches, load_where_in};
 
 column_enum! {
     /// The state of a list in the database. There is no `Open`: a published list is open from

@@ -4,9 +4,8 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
+use crate::column_plus;
 use crate::voting::poll::poll_counters;
-use crate::{Connection, Result, Timestamp, column_plus};
 
 const MIN_JUMP: i64 = 1000;
 

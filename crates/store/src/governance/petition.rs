@@ -5,10 +5,9 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::petition::PetitionKind;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
+use crate::insert_many;
 use crate::voting::poll::polls;
 use crate::voting::poll_origin::poll_origins;
-use crate::{Connection, Result, Timestamp, insert_many, table};
 
 table! {
     /// A petition. Its phone directory is left out because it is large.

@@ -3,8 +3,7 @@
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, TakeDownId};
-use crate::{Connection, Result, Timestamp, column_enum, load_where_in, table};
+use crate::load_where_in;
 
 column_enum! {
     /// The kind of a public text.

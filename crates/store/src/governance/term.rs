@@ -3,10 +3,9 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, PollId, TermId};
+use crate::plus_one;
 use crate::voting::count::results;
 use crate::voting::poll::polls;
-use crate::{Connection, Result, Timestamp, plus_one, table};
 
 table! {
     pub struct TermRow in terms (id) {

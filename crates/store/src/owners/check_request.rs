@@ -1,8 +1,6 @@
 //! Requests for an in-person identity check.
 
 use crate::base::prelude::*;
-use crate::ids::{ClaimId, CommunityId, IdentityCheckId};
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     pub struct CheckRequest in check_requests (id) {

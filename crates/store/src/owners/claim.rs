@@ -6,9 +6,8 @@ use yepiao_election::roll::UnitAddress;
 
 use crate::base::file::{OwnerKind, files};
 use crate::base::prelude::*;
-use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use crate::owners::enrolment::Way;
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, plus_one, table};
+use crate::{load_in_batches, plus_one};
 
 column_enum! {
     pub enum ClaimStatus { Open, Confirmed, Rejected, Withdrawn }

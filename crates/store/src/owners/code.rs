@@ -4,8 +4,7 @@ use self::code_limits::dsl as limits;
 use self::codes::dsl;
 use crate::base::clock::latest_credible;
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result, StoreError, TimeDelta, Timestamp, column_enum, plus_one, table};
+use crate::{StoreError, TimeDelta, plus_one};
 
 column_enum! {
     /// The action that a code authorises.

@@ -6,10 +6,9 @@ use diesel::dsl::{exists, not};
 use yepiao_election::channels::approval::Link;
 
 use crate::base::prelude::*;
-use crate::ids::{ClaimId, CommunityId, PollId, SlipId};
 use crate::owners::claim::{ClaimStatus, RejectionReason};
 use crate::owners::identity_check::{self, CheckRow, identity_checks};
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, plus_one, table};
+use crate::{load_in_batches, plus_one};
 
 column_enum! {
     /// How an owner wants to prove who she is.

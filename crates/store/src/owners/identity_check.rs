@@ -1,12 +1,9 @@
 //! Identity checks of owners. Each is one staff member's approval.
 
 use crate::base::prelude::*;
-use crate::ids::{
-    AccountId, CastSessionId, ClaimId, CommunityId, IdentityCheckId, OwnerId, PollId,
-};
 use crate::upkeep::erasure::erasure_holds;
 use crate::voting::cast_session::cast_sessions;
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, plus_one, table};
+use crate::{load_in_batches, plus_one};
 use yepiao_election::channels::approval::Method;
 
 column_enum! {

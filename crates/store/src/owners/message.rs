@@ -9,11 +9,7 @@ use yepiao_assembly::message::text::{Text, Values};
 
 use self::messages::dsl;
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, MessageId};
-use crate::{
-    BATCH_SIZE, Connection, Result, TextEnum, Timestamp, column_enum, insert_many, load_in_batches,
-    table, text_column,
-};
+use crate::{BATCH_SIZE, TextEnum, insert_many, load_in_batches, text_column};
 
 column_enum! {
     /// The delivery status of a message.

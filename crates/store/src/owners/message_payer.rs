@@ -1,11 +1,10 @@
 //! The budget from which each queued message is paid.
 
 use self::message_payers::dsl;
+use crate::BATCH_SIZE;
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, MessageId};
 use crate::owners::message::MessageStatus;
 use crate::owners::sms_count::Share;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp};
 
 // A second definition of `messages`. Diesel allows only 16 columns per table, unless a feature that
 // slows compilation is enabled.

@@ -1,8 +1,6 @@
 //! The official number and area of a community's units.
 
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result, table};
 
 table! {
     pub struct OfficialTotals in official_totals (community_id) {

@@ -1,8 +1,6 @@
 //! Keyed digests that identify the authors of issues and objections.
 
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result, column_enum};
 
 column_enum! {
     pub enum StatementKind {

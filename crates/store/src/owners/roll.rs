@@ -3,8 +3,7 @@
 use yepiao_election::roll::Counting;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, RollId};
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, table};
+use crate::load_in_batches;
 
 column_enum! {
     /// How a version of the roll was made.

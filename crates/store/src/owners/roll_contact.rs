@@ -1,8 +1,7 @@
 //! Phone numbers of right holders.
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, OwnerId};
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, table};
+use crate::{BATCH_SIZE, insert_many};
 
 table! {
     /// The phone numbers of a right holder.

@@ -1,8 +1,7 @@
 //! Roll imports, and the saved column mapping of each community.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, ImportId, RollId};
-use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
+use crate::plus_one;
 
 column_enum! {
     /// The state of an import.

@@ -2,9 +2,8 @@
 //! digests.
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, RollId, UnitId};
 use crate::owners::roll_unit::{UnitRow, roll_units};
-use crate::{BATCH_SIZE, Connection, Result, insert_many, load_in_batches, load_where_in, table};
+use crate::{BATCH_SIZE, insert_many, load_in_batches, load_where_in};
 
 table! {
     /// One digest under which a unit is found. It is deleted with the unit.

@@ -1,8 +1,7 @@
 //! Records staff answers about whether owners with the same name are the same person.
 
+use crate::BATCH_SIZE;
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, OwnerId};
-use crate::{BATCH_SIZE, Connection, Result};
 
 diesel::table! {
     roll_namesakes (community_id, holder) {

@@ -1,8 +1,6 @@
 //! Decisions about voters who have some, but not all, of their right holders in common.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId};
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// A decision about two voters who have right holders in common. Only the latest decision for a

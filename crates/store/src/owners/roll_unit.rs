@@ -2,11 +2,8 @@
 
 use crate::base::prelude::*;
 use crate::base::stored_bytes;
-use crate::ids::{CommunityId, UnitId};
 use crate::owners::roll::{self, rolls};
-use crate::{
-    BATCH_SIZE, Connection, Result, StoreError, insert_many, load_in_batches, load_where_in, table,
-};
+use crate::{BATCH_SIZE, StoreError, insert_many, load_in_batches, load_where_in};
 
 table! {
     /// A unit's content in the versions from `since` up to, but not including, `until`.

@@ -1,8 +1,6 @@
 //! Saved replacements for words in a community's roll files.
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, ImportId};
-use crate::{Connection, Result, table};
 
 table! {
     /// A saved rule that replaces a word in imported roll files.

@@ -6,8 +6,7 @@ use diesel::sql_types::BigInt;
 use self::sms_counts::dsl;
 use crate::base::budget_limit::SERVICE_SCOPE;
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result, column_enum, column_plus, table};
+use crate::column_plus;
 
 column_enum! {
     /// An allocation within the SMS budget. A message can use only its own allocation.

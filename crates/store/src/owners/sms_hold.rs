@@ -1,8 +1,8 @@
 //! Holds that pause sending while the SMS provider rejects messages.
 
+use crate::TextEnum as _;
 use crate::base::prelude::*;
 use crate::owners::message::Topic;
-use crate::{Connection, Result, TextEnum as _, Timestamp, column_enum, table};
 
 column_enum! {
     /// The problem that the operator must fix.

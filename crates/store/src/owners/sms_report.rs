@@ -1,8 +1,6 @@
 //! Messages whose delivery report is fetched from the SMS provider.
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, MessageId};
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// A message that the provider accepted.

@@ -3,8 +3,6 @@
 use diesel::dsl::min;
 
 use crate::base::prelude::*;
-use crate::ids::MessageId;
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The stage of a message's journey: submission to the provider, or delivery by the carrier.

@@ -2,7 +2,6 @@
 //! at most one row.
 
 use crate::base::prelude::*;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     pub struct SignatureState in sms_signatures (signature) {

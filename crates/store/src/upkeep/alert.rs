@@ -1,7 +1,6 @@
 //! Tracks when each failed health check may next trigger an alert on each channel.
 
 use crate::base::prelude::*;
-use crate::{Connection, Result, Timestamp, column_enum};
 
 column_enum! {
     /// A way to reach the operator.

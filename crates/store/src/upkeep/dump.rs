@@ -16,7 +16,7 @@ use crate::base::postgres::dump_rows::read_rows;
 use crate::base::prelude::*;
 use crate::upkeep::contents::{self, Contents};
 use crate::upkeep::{moving, transfer};
-use crate::{Connection, DumpError, Result, StoreError};
+use crate::{DumpError, StoreError};
 
 /// The sessions of a program that has just stopped take a moment to end.
 const LOCK_ATTEMPTS: usize = 30;

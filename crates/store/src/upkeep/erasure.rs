@@ -1,8 +1,6 @@
 //! Announced and finished erasures, and the legal holds that block them.
 
 use crate::base::prelude::*;
-use crate::ids::CommunityId;
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kinds of data to erase, in the order in which they must be erased.

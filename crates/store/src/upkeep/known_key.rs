@@ -7,7 +7,6 @@ use crate::base::prelude::*;
 use crate::owners::roll::rolls;
 use crate::owners::roll_contact::roll_contacts;
 use crate::upkeep::sealed::Column;
-use crate::{Connection, Result, table};
 
 /// The id prefix of the key that is used to look up owners.
 pub const LOOKUP_PREFIX: &str = "lookup.";

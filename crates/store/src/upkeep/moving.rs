@@ -6,7 +6,6 @@ use crate::accounts::account::accounts;
 use crate::accounts::community::communities;
 use crate::base::catalog::has_table;
 use crate::base::prelude::*;
-use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// The state of this database in a move.

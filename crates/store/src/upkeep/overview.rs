@@ -4,6 +4,7 @@ use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
+use crate::StoredDate;
 use crate::accounts::community::communities;
 use crate::accounts::invitation::{Grant, invitations};
 use crate::accounts::membership::{Role, memberships};
@@ -12,7 +13,6 @@ use crate::governance::duty_tick::{DutyTick, duty_ticks};
 use crate::governance::issue::{IssueState, issues};
 use crate::governance::petition::{PetitionRow, petitions};
 use crate::governance::term::{TermRow, terms};
-use crate::ids::{AccountId, CommunityId, PollId};
 use crate::owners::roll::{Version, rolls};
 use crate::upkeep::erasure::erasures;
 use crate::voting::log::{TurnoutRow, turnouts};
@@ -22,7 +22,6 @@ use crate::voting::poll::{Poll, polls};
 use crate::voting::poll_agenda::{PollAgenda, poll_agendas};
 use crate::voting::trustee::trustee_boards;
 use crate::voting::voter::{poll_voters, voter_lists};
-use crate::{Connection, Result, StoredDate, Timestamp};
 
 const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
 const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";

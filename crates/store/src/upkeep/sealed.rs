@@ -5,7 +5,6 @@ use diesel::sql_types::{BigInt, Text};
 
 use crate::base::catalog::quote_identifier;
 use crate::base::prelude::*;
-use crate::{Connection, Result};
 
 #[derive(QueryableByName)]
 struct SealedRow {

@@ -11,7 +11,6 @@ use crate::base::prelude::*;
 use crate::governance::board::board_entries;
 use crate::governance::duty_tick::{DutyHolder, duty_ticks};
 use crate::governance::named_list::{ListRow, StoredListState, named_lists};
-use crate::ids::{CommunityId, PollId};
 use crate::owners::claim::{ClaimStatus, claims};
 use crate::owners::enrolment::enrolments;
 use crate::owners::message::{MessageStatus, Topic, messages};
@@ -23,7 +22,6 @@ use crate::voting::objection::objections;
 use crate::voting::poll::polls;
 use crate::voting::poll_step::{StepAction, poll_steps};
 use crate::voting::ruling::{RulingState, rulings};
-use crate::{Connection, Result, Timestamp};
 
 /// The number of open tasks, and the time since which the oldest one has been waiting.
 pub type Backlog = (i64, Option<Timestamp>);

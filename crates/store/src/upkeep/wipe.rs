@@ -15,14 +15,12 @@ use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::governance::named_list::named_lists;
-use crate::ids::{CommunityId, FileId, NamedListId, PollId};
 use crate::voting::log::log_leaves;
 use crate::voting::nomination::nominations;
 use crate::voting::notice::{notices, postings};
 use crate::voting::poll::polls;
 use crate::voting::release::releases;
 use crate::voting::slip::slips;
-use crate::{Connection, Result};
 
 diesel::allow_tables_to_appear_in_same_query!(releases, slips);
 diesel::allow_tables_to_appear_in_same_query!(file_contents, files);

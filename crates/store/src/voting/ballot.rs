@@ -4,9 +4,8 @@ use yepiao_election::channels::line::Channel;
 use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
+use crate::insert_many;
 use crate::voting::InPoll;
-use crate::{Connection, Result, insert_many, table};
 
 table! {
     pub struct Ballot in ballots (poll_id, idx) {

@@ -1,8 +1,7 @@
 //! The ticks from the lists at the ballot boxes.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, table};
+use crate::{BATCH_SIZE, insert_many};
 
 table! {
     pub struct Tick in box_ticks (poll_id, number) {

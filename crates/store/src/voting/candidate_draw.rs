@@ -1,8 +1,6 @@
 //! Random draws that decide the order of candidates.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// A random draw. The announcement never changes; the seed is added once.

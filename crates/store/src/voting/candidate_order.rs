@@ -1,8 +1,6 @@
 //! The rule for the order of the published candidates.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// How the candidates were ordered: by the surname's stroke count (姓氏笔画) or by a random

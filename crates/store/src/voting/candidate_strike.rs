@@ -1,8 +1,6 @@
 //! Candidates who were removed from the list after the announcement.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// The removal of a candidate from the list.

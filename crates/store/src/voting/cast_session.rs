@@ -4,10 +4,9 @@ use diesel::dsl::exists;
 use yepiao_election::rules::Identification;
 
 use crate::base::prelude::*;
-use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
 use crate::voting::mandate::{MandateKind, mandates};
 use crate::voting::slip::slips;
-use crate::{Connection, Result, Timestamp, load_where_in, plus_one, table};
+use crate::{load_where_in, plus_one};
 
 table! {
     #[derive(Clone)]

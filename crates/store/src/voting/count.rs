@@ -3,8 +3,7 @@
 use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, plus_one, table};
+use crate::plus_one;
 
 table! {
     /// The progress of counting a poll's votes.

@@ -2,8 +2,6 @@
 //! notes about envelopes that go into the poll's record.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, PaperId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The teller's judgement of an envelope before it goes into the box.

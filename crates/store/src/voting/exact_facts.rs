@@ -3,8 +3,6 @@
 use std::ops::Range;
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result};
 
 diesel::table! {
     exact_facts (poll_id, idx) {

@@ -4,10 +4,8 @@ use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Bool, Nullable, Text};
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
 use crate::voting::slip_delivery;
 use crate::voting::voter::poll_voters;
-use crate::{Connection, Result, Timestamp};
 
 /// These conditions are about a row of `poll_voters`.
 pub(super) const HAS_VOTED_SQL: &str = "EXISTS (

@@ -3,10 +3,7 @@
 use yepiao_election::roll::UnitAddress;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
-use crate::{
-    Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
-};
+use crate::{insert_many, load_in_batches, load_where_in};
 
 column_enum! {
     /// Whether a second person has agreed that the change applies to the poll.

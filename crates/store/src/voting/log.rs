@@ -12,14 +12,10 @@ use crate::StoreError;
 use crate::base::clock::{Watch, clock};
 use crate::base::prelude::*;
 use crate::base::together::{Change, execute_together};
-use crate::ids::PollId;
 use crate::voting::ballot::{self, Ballot, ballots};
 use crate::voting::restoration::restored_logs;
 use crate::voting::voter::voter_lists;
-use crate::{
-    Connection, Result, Timestamp, column_plus, insert_many, load_in_batches, load_where_in,
-    plus_one, table,
-};
+use crate::{column_plus, insert_many, load_in_batches, load_where_in, plus_one};
 
 table! {
     #[derive(Clone)]

@@ -1,9 +1,8 @@
 //! Receipts that owners submitted for ballots that are missing from a restored log.
 
 use self::lost_receipts::dsl;
+
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result};
 
 diesel::table! {
     held_receipts (poll_id, digest) {

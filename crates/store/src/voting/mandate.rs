@@ -1,9 +1,7 @@
 //! Mandates: proxies, guardians and helpers.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, MandateId, PollId};
 use crate::voting::voter::poll_voters;
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kind of mandate: proxy (委托), guardian (监护) or help (帮扶).

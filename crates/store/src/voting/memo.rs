@@ -1,8 +1,6 @@
 //! Staff notes about a poll.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, MemoId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a memo records.

@@ -1,9 +1,8 @@
 //! Nominations (自荐、推荐).
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
+use crate::plus_one;
 use crate::voting::poll::polls;
-use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     pub enum NominationStatus { AwaitsConsent, InReview, Accepted, Rejected, Withdrawn }

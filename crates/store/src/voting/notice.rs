@@ -5,9 +5,8 @@ use yepiao_assembly::notice::posting::Seen;
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
+use crate::plus_one;
 use crate::voting::poll::polls;
-use crate::{Connection, Result, Timestamp, plus_one, table};
 
 table! {
     #[derive(Debug)]

@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::ids::{ObjectionId, PollId};
+use crate::plus_one;
 use crate::voting::InPoll;
 use crate::voting::poll::poll_counters;
-use crate::{Connection, Result, Timestamp, column_enum, plus_one, table};
 
 column_enum! {
     /// The answer to an objection.

@@ -3,9 +3,7 @@
 
 use crate::StoreError;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, PollId};
 use crate::voting::published::announced_packages;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// The files that are fixed before voting starts, except for the credential lists.

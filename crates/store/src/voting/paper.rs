@@ -2,9 +2,7 @@
 
 use crate::base::guards;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, PaperId, PollId};
 use crate::voting::InPoll;
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The status of a returned paper ballot.

@@ -7,8 +7,7 @@ use crate::accounts::community::{self, communities};
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::search::{Pattern, matches_pattern};
-use crate::ids::{CommunityId, PollId, RollId};
-use crate::{Connection, Result, Timestamp, plus_one, table};
+use crate::plus_one;
 
 table! {
     #[derive(Debug, AsChangeset)]

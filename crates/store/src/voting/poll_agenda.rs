@@ -1,8 +1,7 @@
 //! A poll's scope and attachments.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, load_where_in, table};
+use crate::load_where_in;
 
 table! {
     #[derive(Debug)]

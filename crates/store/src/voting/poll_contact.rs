@@ -1,8 +1,6 @@
 //! The contact details that a poll shows to owners.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, table};
 
 table! {
     /// A poll's contact details. All fields are public.

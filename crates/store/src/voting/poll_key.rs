@@ -1,8 +1,6 @@
 //! The signing keys of polls.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// The kind of document that a key signs.

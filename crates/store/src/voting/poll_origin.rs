@@ -4,8 +4,7 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
 
 use crate::base::prelude::*;
-use crate::ids::{NamedListId, PollId};
-use crate::{Connection, Result, column_enum, load_where_in, table};
+use crate::load_where_in;
 
 column_enum! {
     /// Why a poll follows an earlier one.

@@ -4,9 +4,7 @@ use crate::accounts::account::accounts;
 use crate::accounts::membership::Role;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, CommunityId, PollId};
 use crate::voting::poll::polls;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// The appointment of an account to a role in a poll.

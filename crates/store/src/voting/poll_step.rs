@@ -3,8 +3,6 @@
 use yepiao_assembly::course::{Action, Phase};
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// A step either runs an [`Action`] of the state machine, or grants an exception for a notice

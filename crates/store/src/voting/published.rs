@@ -2,8 +2,6 @@
 //! is public permanently.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// The masked roll of a poll.

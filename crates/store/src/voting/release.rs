@@ -1,9 +1,8 @@
 //! One-time secrets. A voter gets one together with the credential, as proof that the second factor
 //! was checked.
 
+use crate::BATCH_SIZE;
 use crate::base::prelude::*;
-use crate::ids::SlipId;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, table};
 
 table! {
     /// The one-time secret issued with a credential.

@@ -2,8 +2,6 @@
 //! must lock the poll before writing.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// A reminder that was sent to the voters of one stairwell (单元).

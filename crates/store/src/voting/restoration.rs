@@ -2,14 +2,13 @@
 
 use diesel::dsl::max;
 
+use crate::TimeDelta;
 use crate::accounts::audit::audit_entries;
 use crate::base::prelude::*;
 use crate::base::{clock, identity};
-use crate::ids::PollId;
 use crate::voting::InPoll;
 use crate::voting::log::{self, logs};
 use crate::voting::timer::{TimerAction, poll_timers};
-use crate::{Connection, Result, TimeDelta, Timestamp, table};
 
 table! {
     /// A log that was restored from a backup.

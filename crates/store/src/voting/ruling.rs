@@ -1,8 +1,6 @@
 //! Rulings on a poll's result, and proposals for them.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     pub enum RulingState { Proposed, Confirmed, Revoked, Withdrawn }

@@ -1,11 +1,8 @@
 //! Slips (投票通知单) of polls.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, MessageId, PollId, SlipId};
 use crate::voting::InPoll;
-use crate::{
-    Connection, Result, Timestamp, column_enum, insert_many, load_in_batches, load_where_in, table,
-};
+use crate::{insert_many, load_in_batches, load_where_in};
 
 column_enum! {
     /// Why a slip is replaced or voided.

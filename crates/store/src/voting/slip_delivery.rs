@@ -2,10 +2,9 @@
 //! ([`crate::base::guards`]).
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
 use crate::voting::paper::papers;
 use crate::voting::slip::slips;
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
+use crate::{load_in_batches, load_where_in};
 
 diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 

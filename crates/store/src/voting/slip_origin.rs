@@ -3,9 +3,7 @@
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
 use crate::voting::poll::polls;
-use crate::{Connection, Result};
 
 /// Stored instead of an origin for slips that were issued before origins were recorded.
 pub const NOT_RECORDED: &str = "";

@@ -1,8 +1,6 @@
 //! The three people who run a poll.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, InvitationId, PollId};
-use crate::{Connection, Result, column_enum, table};
 
 column_enum! {
     /// Whom a team member represents.

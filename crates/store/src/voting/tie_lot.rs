@@ -1,8 +1,6 @@
 //! Random draws that break ties.
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, table};
 
 table! {
     /// A random draw that breaks a tie. The announcement never changes; the seed is added once.

@@ -3,8 +3,6 @@
 use std::ops::RangeInclusive;
 
 use crate::base::prelude::*;
-use crate::ids::{CommunityId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// The kind of text that is stamped.

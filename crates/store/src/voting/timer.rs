@@ -3,8 +3,6 @@
 use self::poll_timers::dsl;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
-use crate::ids::PollId;
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a timer does to its poll.

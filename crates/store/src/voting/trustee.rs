@@ -1,8 +1,7 @@
 //! Trustees of polls, their access links, and the messages of the key ceremony.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, PollId};
-use crate::{Connection, Result, Timestamp, plus_one, table};
+use crate::plus_one;
 
 table! {
     /// The state of a poll's key ceremony.

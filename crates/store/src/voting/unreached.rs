@@ -7,14 +7,13 @@ use diesel::expression::SqlLiteral;
 use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
-use crate::ids::PollId;
 use crate::voting::home::HAS_VOTED_SQL;
 use crate::voting::slip::slips;
 use crate::voting::slip_delivery::{
     self, slip_deliveries, slip_deliveries_taken_back as retractions,
 };
 use crate::voting::voter::{Voter, VoterSummary, poll_voters};
-use crate::{BATCH_SIZE, Connection, Result, load_in_batches};
+use crate::{BATCH_SIZE, load_in_batches};
 
 /// `|| ''` keeps SQLite from going through all failed messages for each voter.
 const IS_UNREACHED_SQL: &str = concat!(

@@ -1,9 +1,8 @@
 //! Home visits, their photos, and the rule for which deliveries need a photo.
 
 use crate::base::prelude::*;
-use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::voting::slip_delivery::DeliveryMethod;
-use crate::{Connection, Result, Timestamp, column_enum, load_in_batches, load_where_in, table};
+use crate::{load_in_batches, load_where_in};
 
 column_enum! {
     /// The outcome of a visit.

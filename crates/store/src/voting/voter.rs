@@ -8,10 +8,9 @@ use yepiao_election::roll::UnitAddress;
 
 use crate::StoreError;
 use crate::base::prelude::*;
-use crate::ids::{AccountId, Entity, PollId, RollId, VoterId};
 use crate::voting::InPoll;
 use crate::voting::slip::slips;
-use crate::{BATCH_SIZE, Connection, Result, Timestamp, insert_many, load_where_in, table};
+use crate::{BATCH_SIZE, insert_many, load_where_in};
 
 table! {
     /// The frozen voter list of a poll.

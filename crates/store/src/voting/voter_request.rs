@@ -4,10 +4,8 @@ use diesel::dsl::sql;
 use diesel::sql_types::Bool;
 
 use crate::base::prelude::*;
-use crate::ids::{OwnerId, PollId, VoterRequestId};
 use crate::voting::slip_delivery::is_delivered_sql;
 use crate::voting::voter::{VoterSummary, poll_voters};
-use crate::{Connection, Result, Timestamp, column_enum, table};
 
 column_enum! {
     /// What a voter asks for.

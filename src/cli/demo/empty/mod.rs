@@ -6,9 +6,7 @@ mod shortcut;
 
 use std::sync::Arc;
 
-use clap::{Arg, ArgMatches};
 use shortcut::DemoShortcut;
-use yepiao_election::language::Language;
 use yepiao_server::Keys;
 use yepiao_server::signals::OnHangUp;
 
@@ -16,11 +14,9 @@ use super::host::address::Address;
 use super::host::folder::Folder;
 use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
 use super::script::staff::{self, HUGUANG, STAFF};
-use crate::cli::args::flag;
 use crate::cli::files::cannot_write;
+use crate::cli::prelude::*;
 use crate::cli::service::cors;
-use crate::cli::terminal::{print, print_error};
-use crate::cli::{CommandError, Exit};
 
 pub(super) fn options(lang: Language) -> [Arg; 2] {
     let empty = flag("empty").conflicts_with_all(["data", "until"]).help(lang.pick(

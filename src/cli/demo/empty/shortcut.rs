@@ -7,17 +7,16 @@ use std::sync::{Mutex, PoisonError};
 use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
 use yepiao_election::ballot::make::Selection;
-use yepiao_election::language::Language;
 use yepiao_election::parameters::Question;
 use yepiao_server::state::shortcut::{Shortcut, SkipError, SkipReport, SkipRequest, SkipTarget};
 
-use crate::cli::CommandError;
 use crate::cli::demo::script::api::{list, number, text};
 use crate::cli::demo::script::nominations::{self, Form};
 use crate::cli::demo::script::stage::Stage;
 use crate::cli::demo::script::trustees::Trustee;
 use crate::cli::demo::script::voting::{self, Voter};
 use crate::cli::demo::script::{self, Milestone, slips, staff};
+use crate::cli::prelude::*;
 
 #[derive(Debug)]
 pub(super) struct DemoShortcut {

@@ -16,11 +16,8 @@ mod turnout;
 mod voting_period;
 
 use std::io::IsTerminal as _;
-use std::path::PathBuf;
 use std::sync::Arc;
 
-use clap::ArgMatches;
-use yepiao_election::language::Language;
 use yepiao_election::serial::Serial;
 use yepiao_server::signals::OnHangUp;
 use yepiao_server::{Job, JobFailure, Keys, Service, SpareSlip, Tour};
@@ -33,8 +30,8 @@ use super::script::slips::Slip;
 use super::script::staff::{self, HUGUANG, STAFF};
 use super::script::stage::Stage;
 use super::script::{self, Milestone, result};
-use crate::cli::terminal::{print, print_error};
-use crate::cli::{CommandError, Exit, unix_seconds};
+use crate::cli::prelude::*;
+use crate::cli::unix_seconds;
 
 /// The level of detail in the demo's output.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,9 +1,7 @@
 //! The demo's terminal output, written for first-time users.
 
 use std::fmt::Write as _;
-use std::path::Path;
 
-use yepiao_election::language::Language;
 use yepiao_election::outcome::reading_label;
 use yepiao_election::rules::BlankBallots;
 use yepiao_platform::shell;
@@ -17,8 +15,9 @@ use crate::cli::demo::script::slips::Slip;
 use crate::cli::demo::script::staff::STAFF;
 use crate::cli::demo::script::stage::Stage;
 use crate::cli::files::as_argument;
+use crate::cli::prelude::*;
 use crate::cli::qr;
-use crate::cli::terminal::{pad, printable, shown, wrap_hanging, wrap_prose};
+use crate::cli::terminal::{pad, wrap_hanging, wrap_prose};
 
 /// The introduction. `origin` is given if the demo will keep running.
 pub(super) fn introduction(origin: Option<&str>, lang: Language) -> String {

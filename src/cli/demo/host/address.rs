@@ -2,11 +2,9 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, UdpSocket};
 
-use clap::{Arg, ArgMatches, value_parser};
-use yepiao_election::language::Language;
+use clap::value_parser;
 
-use crate::cli::CommandError;
-use crate::cli::args::option;
+use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_prose;
 
 const DEFAULT_PORT: u16 = 8080;

@@ -2,16 +2,15 @@
 
 use std::fs::{self, File, TryLockError};
 use std::io::Write as _;
-use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::language::Language;
 use yepiao_platform::files::shared_temp_file_in;
 
 use crate::cli::demo::script::slips::Slip;
 use crate::cli::demo::script::trustees::Trustee;
 use crate::cli::files::cannot_write;
-use crate::cli::{CommandError, unix_seconds};
+use crate::cli::prelude::*;
+use crate::cli::unix_seconds;
 
 const FORMAT: &str = "yepiao/demo/v1";
 /// The state file, which also identifies the folder as a demo's.

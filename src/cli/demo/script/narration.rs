@@ -2,12 +2,10 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use yepiao_election::language::Language;
-
 use super::stage::{Stage, day};
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::status_line::StatusLine;
-use crate::cli::terminal::{COLUMNS, pad, print, wrap, wrap_hanging};
+use crate::cli::terminal::{COLUMNS, pad, wrap, wrap_hanging};
 
 const BAR_COLUMNS: usize = 12;
 /// The demo's set-up reports about three dozen steps.

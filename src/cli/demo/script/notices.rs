@@ -2,12 +2,11 @@
 
 use rayon::prelude::*;
 use serde_json::{Value, json};
-use yepiao_election::language::Text;
 use yepiao_election::time::DAY_MS;
 
 use super::api::{escaped, list, text};
 use super::stage::{Stage, UNTIL_MORNING_MS, day};
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 
 /// A drawing of a board with a notice. It is small because the service re-encodes it for every
 /// posting.

@@ -5,14 +5,13 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
-use yepiao_election::language::{Language, Text};
 use yepiao_election::time::{HOUR_MS, to_beijing_time};
 
 use super::api::{JSON, Person, list, number, text, time};
 use super::narration::Narration;
 use super::staff::STAFF;
-use crate::cli::CommandError;
 use crate::cli::client::{Client, RequestError};
+use crate::cli::prelude::*;
 
 /// How long to wait for the service.
 const TIMEOUT: Duration = Duration::from_secs(180);

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
-use yepiao_election::language::{Language, Text};
 use yepiao_election::time::DAY_MS;
 use yepiao_server::state::guide::Order;
 
@@ -15,7 +14,6 @@ use super::reviews::{self, Review};
 use super::roll::{Owner, Roll, one_per_household};
 use super::visit::{Election, OwnSlip, RollChoice, Turnout, Visit};
 use super::{registration, sample, setup};
-use crate::cli::CommandError;
 use crate::cli::demo::host::Host;
 use crate::cli::demo::script::api::{flag, list, text};
 use crate::cli::demo::script::nominations::{self, Form};
@@ -24,6 +22,7 @@ use crate::cli::demo::script::staff::{self, Community};
 use crate::cli::demo::script::stage::Stage;
 use crate::cli::demo::script::trustees::Trustee;
 use crate::cli::demo::script::{self, Milestone, notices, objections, roll};
+use crate::cli::prelude::*;
 
 const TAKEN_OVER: Text = [
     "您在工作台里改动了这次选举，试用没法再替您往下办。请在工作台接着办，或者重新开始。",

@@ -21,21 +21,20 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use access::Access;
-use clap::{ArgMatches, Command, value_parser};
+use clap::value_parser;
 use director::Director;
 use rand_core::Rng as _;
 use scratch::Scratch;
 use visit::Visit;
-use yepiao_election::language::Language;
 use yepiao_flows::base::secrets;
 use yepiao_server::Keys;
 use yepiao_server::signals::OnHangUp;
 
 use super::host::address::{self, Address};
 use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
-use crate::cli::args::{flag, option};
-use crate::cli::terminal::{pad, print, wrap_prose};
-use crate::cli::{CommandError, Exit, random};
+use crate::cli::prelude::*;
+use crate::cli::random;
+use crate::cli::terminal::{pad, wrap_prose};
 
 pub(in crate::cli) fn command(lang: Language) -> Command {
     let listen =

@@ -2,12 +2,11 @@
 //! left to do, because she may have done part of it in the staff console.
 
 use serde_json::{Value, json};
-use yepiao_election::language::Text;
 
-use crate::cli::CommandError;
 use crate::cli::demo::script::api::{flag, list, number, object, text, time, tolerate};
 use crate::cli::demo::script::nominations;
 use crate::cli::demo::script::stage::Stage;
+use crate::cli::prelude::*;
 
 /// An invented lottery result, in the format that the console suggests.
 const DRAW_SEED: &str = "03 08 11 19 25 31 + 07";

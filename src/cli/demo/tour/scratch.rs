@@ -1,16 +1,14 @@
 //! The tour's temporary folder. Candidates' names are stored unencrypted, so it must not outlive
 //! the tour.
 
-use std::path::Path;
 use std::{fs, io};
 
 use tempfile::TempDir;
-use yepiao_election::language::Language;
 use yepiao_platform::private::temp_folder_in;
 
-use crate::cli::CommandError;
 use crate::cli::demo::host::folder::{DATABASE, Folder, is_abandoned};
 use crate::cli::files::{cannot_write, fault};
+use crate::cli::prelude::*;
 
 const PREFIX: &str = "yepiao-tour-";
 

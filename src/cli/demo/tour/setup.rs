@@ -1,13 +1,12 @@
 //! Creates the community, its staff and its election, up to the day on which nominations open.
 
 use serde_json::json;
-use yepiao_election::language::Text;
 
 use super::roll::{Owner, Roll};
-use crate::cli::CommandError;
 use crate::cli::demo::script::staff::{self, Community, STAFF, StaffMember};
 use crate::cli::demo::script::stage::Stage;
 use crate::cli::demo::script::{self, Milestone, notices, roll};
+use crate::cli::prelude::*;
 
 pub(super) const SEATS: usize = 5;
 /// There are still more candidates than seats if the visitor rejects her own nomination.

@@ -6,7 +6,6 @@
 
 use std::fs;
 use std::io;
-use std::path::{Path, PathBuf};
 
 use yepiao_server::BackupFolder;
 use yepiao_store::Connection;

@@ -3,7 +3,6 @@
 use std::io::{self, BufRead as _, IsTerminal as _};
 
 use yepiao_platform as platform;
-use zeroize::Zeroizing;
 
 use crate::cli::prelude::*;
 use crate::cli::terminal::{wrap_hanging, wrap_prose};

@@ -1,7 +1,6 @@
 //! Finds USB sticks and the backups on them.
 
 use std::fs;
-use std::path::PathBuf;
 
 use yepiao_platform::desktop::{Drive, other_drives};
 

@@ -2,25 +2,23 @@
 
 use std::fs::{self, File, TryLockError};
 use std::io;
-use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::Duration;
 
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
-use yepiao_election::language::Language;
 use yepiao_platform::files::sync_folder;
 use yepiao_platform::private;
 use yepiao_store::{self as store, Connection};
-use zeroize::Zeroizing;
 
 use super::data_folder::DataFolder;
 use crate::cli::files::fault;
+use crate::cli::prelude::*;
+use crate::cli::random;
 use crate::cli::service::Explain as _;
 use crate::cli::service::secrets;
 use crate::cli::terminal::json_line;
-use crate::cli::{CommandError, random};
 
 /// Separate from the lock, because Windows does not let other processes read a locked file.
 const INSTANCE_FILE: &str = "running.json";

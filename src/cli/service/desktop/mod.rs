@@ -20,18 +20,16 @@ mod secrets;
 mod tour;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::PathBuf;
 
-use clap::{ArgMatches, Command, value_parser};
-use yepiao_election::language::Language;
+use clap::value_parser;
 use yepiao_platform as platform;
 
 use self::data_folder::DataFolder;
 use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
-use crate::cli::args::{flag, option, path_option};
-use crate::cli::{CommandError, Exit, version};
+use crate::cli::prelude::*;
+use crate::cli::version;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("desktop")

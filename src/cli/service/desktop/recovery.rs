@@ -7,7 +7,6 @@
 
 use std::fs;
 use std::io::{self, Write as _};
-use std::path::{Path, PathBuf};
 
 use rand_core::Rng as _;
 use ring::digest::{SHA256, digest};
@@ -18,16 +17,16 @@ use yepiao_platform::private;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::membership::{self, Role};
 use yepiao_store::upkeep::contents;
-use zeroize::Zeroizing;
 
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
 use super::secrets::{self, SecretsText};
 use super::{Desktop, backup};
+use crate::cli::prelude::*;
 use crate::cli::service::Explain as _;
 use crate::cli::service::backup::hash_file;
-use crate::cli::terminal::{json_line, printable};
-use crate::cli::{CommandError, files, random};
+use crate::cli::terminal::json_line;
+use crate::cli::{files, random};
 
 const SECRETS_FILE: &str = "secrets.age";
 const CODE_FILE: &str = "recovery-code.age";

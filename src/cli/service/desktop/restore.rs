@@ -5,7 +5,6 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use yepiao_platform::desktop::Drive;
 use yepiao_server::{Service, describe_time};

@@ -2,21 +2,19 @@
 
 use std::fs;
 use std::io;
-use std::path::{Path, PathBuf};
 
-use yepiao_election::language::Language;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::keys::{self, KeyVerdict};
-use zeroize::Zeroizing;
 
 use super::Desktop;
 use super::data_folder::DataFolder;
 use super::recovery::{self, LockedSecrets};
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::service::Explain as _;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::secrets::write_private;
-use crate::cli::{CommandError, files};
 
 /// How the extension of a replaced secrets file begins.
 const REPLACED: &str = "replaced-";

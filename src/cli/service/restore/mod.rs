@@ -10,8 +10,6 @@ mod sqlite;
 mod startup;
 mod words;
 
-use std::path::{Path, PathBuf};
-
 use rand_core::Rng as _;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_server::BackupFolder;
@@ -25,7 +23,7 @@ pub(super) use self::startup::check_startup;
 pub(in crate::cli) use self::words::{describe_contents, describe_undone_changes};
 use super::backup::read_clock;
 use super::{options, rotate};
-use crate::cli::args::{flag, path_argument};
+use crate::cli::args::path_argument;
 use crate::cli::files::folder_of;
 use crate::cli::prelude::*;
 use crate::cli::random;

@@ -1,7 +1,5 @@
 //! Restores a PostgreSQL database in a single transaction.
 
-use std::path::Path;
-
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreError, RestoreMark};
 use yepiao_store::upkeep::dump::{self, Dump};
 use yepiao_store::{self as store, Connection, Timestamp};

@@ -2,7 +2,6 @@
 
 use std::fs::{self, File};
 use std::io::{self};
-use std::path::{Path, PathBuf};
 
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_platform::files;

@@ -1,7 +1,6 @@
 //! The messages of `yepiao restore`.
 
 use std::fmt::Display;
-use std::path::Path;
 
 use yepiao_flows::upkeep::restoring::{Existing, RestoreError};
 use yepiao_server::describe_time;

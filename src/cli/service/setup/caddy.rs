@@ -4,9 +4,7 @@
 use std::fs;
 use std::io::Write as _;
 
-use zeroize::Zeroizing;
-
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::{self, FileOwner, Machine};

@@ -1,15 +1,12 @@
 //! Validates certificate files before they are given to Caddy. With bad files Caddy fails to start,
 //! and reports the reason only in its log.
 
-use std::path::Path;
-
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
 use rustls::sign::CertifiedKey;
 use rustls::{CertificateError, Error, RootCertStore};
-use zeroize::Zeroizing;
 
 use crate::cli::files;
 use crate::cli::prelude::*;

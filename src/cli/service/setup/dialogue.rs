@@ -4,7 +4,6 @@
 use std::io::{self, BufRead as _, Read as _};
 
 use yepiao_assembly::roll_import::typed::half_width;
-use zeroize::Zeroizing;
 
 use crate::cli::files::cannot_read;
 use crate::cli::prelude::*;

@@ -1,18 +1,17 @@
 //! Writes the configuration files. On a system without the Debian package, also installs the files
 //! that the package would provide.
 
-use yepiao_election::language::Language;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_store as store;
-use zeroize::Zeroizing;
 
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::service::secrets;
 use crate::cli::service::setup::caddy::{self, HttpsMode};
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::machine::{self, HOME, Machine, PROGRAM, USER};
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed::Domain;
-use crate::cli::{CommandError, files};
 
 const SETTINGS: &str = "/etc/yepiao/yepiao.env";
 const DEFAULT_SETTINGS: &str = include_str!("../../../../debian/yepiao.env");

@@ -5,10 +5,7 @@ use std::fs::{self, File, Permissions};
 use std::io::{self, Write as _};
 use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
 use std::os::unix::process::CommandExt as _;
-use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-
-use zeroize::Zeroizing;
 
 use crate::cli::files::{cannot_read, cannot_write};
 use crate::cli::prelude::*;

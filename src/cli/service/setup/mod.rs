@@ -20,7 +20,7 @@ use std::io::IsTerminal as _;
 use dialogue::Dialogue;
 use machine::Machine;
 
-use crate::cli::args::{flag, option, optional_path, path_option};
+use crate::cli::args::optional_path;
 use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {

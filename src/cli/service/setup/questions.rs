@@ -2,10 +2,9 @@
 
 use std::net::ToSocketAddrs as _;
 use std::os::unix::fs::MetadataExt as _;
-use std::path::{Component, Path, PathBuf};
+use std::path::Component;
 
 use yepiao_server::{AlertWebhook, Site};
-use zeroize::Zeroizing;
 
 use crate::cli::prelude::*;
 use crate::cli::service::setup::caddy::{self, HttpsMode};

@@ -1,13 +1,10 @@
 //! The questions about SMS: provider, keys, signature and templates.
 
-use std::path::Path;
-
 use yepiao_assembly::message::set::{TemplateSet, template_title};
 use yepiao_assembly::message::signature;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_server::background::checks::Level;
 use yepiao_server::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsSender};
-use zeroize::Zeroizing;
 
 use crate::cli::files;
 use crate::cli::prelude::*;

@@ -3,7 +3,6 @@
 use std::io;
 
 use yepiao_crypto::group::{Point, Scalar};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::json;
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::log::replay::History;
@@ -12,10 +11,10 @@ use yepiao_election::paper::{Counting, Serials, Sheet, Teller};
 use yepiao_election::record::files;
 use yepiao_election::strong::{Decryption, Side};
 use yepiao_election::tally::{ElectionResult, make_share};
-use zeroize::Zeroizing;
 
 use super::poll::Poll;
 use super::{Plan, Source, choose, on_paper};
+use crate::cli::prelude::*;
 use crate::cli::simulate::error::SimulationError;
 use crate::cli::simulate::paper::{PaperBallot, add_up};
 

@@ -3,7 +3,6 @@
 use rayon::prelude::*;
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_crypto::group::{Encoding, Point, Scalar};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::archive::Timestamp;
 use yepiao_election::credential::{CredentialList, PrivateCredential, base58_character};
 use yepiao_election::log::note::{KeyKind, NoteSigner};
@@ -15,9 +14,9 @@ use yepiao_election::roll::{Counting, MaskedRoll};
 use yepiao_election::rules::RuleSet;
 use yepiao_election::time::DAY_MS;
 use yepiao_election::{jcs, roll};
-use zeroize::Zeroizing;
 
 use super::{NAME, Plan, Source, community, json};
+use crate::cli::prelude::*;
 use crate::cli::simulate::error::SimulationError;
 use crate::cli::simulate::trustees::{self, TrusteeKeys};
 

@@ -5,10 +5,7 @@ mod report;
 mod warnings;
 mod words;
 
-use std::path::Path;
-
 pub(super) use json::DESCRIPTION;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::audit::{Evidence, EvidenceError, audit};
 use yepiao_election::evidence::count::Status;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};

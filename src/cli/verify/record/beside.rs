@@ -1,10 +1,7 @@
 //! Checks timestamps and proofs of participation. They are separate files, so issuing them does not
 //! change the record.
 
-use std::path::Path;
-
 use serde_json::{Value, json};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
 use yepiao_election::extract::{Extract, ExtractError};
 use yepiao_election::log::note::Note;

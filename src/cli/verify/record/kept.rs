@@ -1,13 +1,13 @@
 //! Compares a record with a checkpoint or a receipt that somebody saved.
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
-use yepiao_election::language::{Language, Text};
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
 use yepiao_election::record::{AuditedRecord, RecordReport};
+
+use crate::cli::prelude::*;
 
 /// The message for a note from another poll. It does not call the note genuine, because checking
 /// the signature would need that poll's key.

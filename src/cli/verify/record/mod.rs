@@ -14,13 +14,10 @@ mod outcome;
 mod remarks;
 mod report;
 
-use std::path::Path;
-
 pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
 pub(in crate::cli) use kept::{OTHER_POLL, describe_matching_checkpoint, names_other_poll};
 pub(in crate::cli) use later::{address, entries};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::Disclosure;
 use yepiao_election::evidence::kept::decode_link;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};

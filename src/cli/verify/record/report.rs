@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::disclosure::{Level, Line};
 use yepiao_election::evidence::kept::Verdict;

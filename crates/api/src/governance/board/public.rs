@@ -1,7 +1,6 @@
 //! Public routes for a community's page and notice board. Every community has a public page, except
 //! rehearsal communities.
 
-use yepiao_assembly::course::Phase;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::{board, lost_periods};
 use yepiao_flows::owners::{claims, rolls};

@@ -11,7 +11,6 @@ use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::EntryState;
 

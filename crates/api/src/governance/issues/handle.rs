@@ -2,7 +2,6 @@
 //! company only those assigned to it.
 
 use yepiao_flows::accounts::access::IssueAccess;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::fields;
 use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use yepiao_flows::governance::issues::links::{self, Link};

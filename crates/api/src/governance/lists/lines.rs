@@ -3,7 +3,6 @@
 
 use actix_web::web::{Bytes, Payload};
 use yepiao_assembly::list::{LineMark, Status, Way};
-use yepiao_flows::FieldError;
 use yepiao_flows::base::{fields, files};
 use yepiao_flows::governance::lists::entry::{self, Household, LineEntryOutcome};
 use yepiao_flows::governance::lists::lines::{
@@ -15,8 +14,6 @@ use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
-use yepiao_server::views::rolls::Address;
-use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
 
 /// A free-text comment by an owner.

@@ -13,7 +13,6 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::list::{Content, Purpose};
 use yepiao_election::outcome::Subject;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::lists::{self, NamedList, draft, ending, steps};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;

@@ -8,7 +8,6 @@ use yepiao_server::http::download::send_annex;
 use yepiao_server::prelude::*;
 use yepiao_server::views::lists::{ListPath, ListView, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
-use yepiao_server::views::rolls::Address;
 
 use crate::governance::lists::comments::ListComment;
 use crate::governance::lists::lines::ListRemark;

@@ -8,7 +8,7 @@ use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::ListPath;
-use yepiao_server::views::rolls::{Address, Unit};
+use yepiao_server::views::rolls::Unit;
 
 /// A total cost, and the flats that share it.
 #[request]

@@ -2,12 +2,11 @@
 
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists::{self, NamedList, table};
-use yepiao_flows::{CommunityAccess, write_error};
+use yepiao_flows::write_error;
 use yepiao_server::Callers;
 use yepiao_server::prelude::*;
 use yepiao_server::render::print::lists::{ListSheets, TableData};
 use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
-use yepiao_server::state::service::Service;
 use yepiao_server::views::lists::ListPath;
 
 /// Path parameters of a sheet of a list.

@@ -5,12 +5,9 @@ use yepiao_assembly::list::table::TableRow;
 use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::table::{self, FinalTable};
-use yepiao_server::http::problem::Problem;
 use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, to_answer_fields};
-use yepiao_server::views::rolls::Address;
-use yepiao_store::Timestamp;
 
 /// The voters with a valid response, in the order of the roll.
 #[response]

@@ -5,9 +5,7 @@ use yepiao_assembly::duties::{Duty, Event, Law};
 use yepiao_assembly::meeting::{
     Absence, Attendee, Minutes, Needed, Resolution, Verdict, powers, words,
 };
-use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::committee;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::meetings::{self, LawAndDate, Meeting, minutes};
 use yepiao_server::HandlerError;
 use yepiao_server::prelude::*;

@@ -20,7 +20,7 @@ use yepiao_server::render::print::petitions::render_form;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::receipts::ListReceipt;
-use yepiao_server::views::rolls::{Address, Unit};
+use yepiao_server::views::rolls::Unit;
 use yepiao_server::views::sms::SmsUnavailable;
 use yepiao_store::TextEnum as _;
 

@@ -18,10 +18,8 @@ use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::{Citation, DueDay};
 use yepiao_server::views::offices::OfficeView;
 use yepiao_server::views::receipts::ListSignedEnd;
-use yepiao_server::views::rolls::Address;
 use yepiao_server::views::sms::SmsUnavailable;
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_store::Timestamp;
 
 /// The reply to a request for a code. It does not reveal whether a code was sent.
 #[response]

@@ -2,15 +2,12 @@
 //! member's past hand-overs.
 
 use yepiao_assembly::convener::Convener;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::{committee, communities};
 use yepiao_flows::governance::terms;
-use yepiao_server::http::reply;
-use yepiao_server::prelude::{response, route};
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::hand_over::render_hand_over;
-use yepiao_server::{Access, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::governance::terms::TermPath;
 

@@ -13,22 +13,15 @@ use yepiao_assembly::term::proposal::Settings;
 use yepiao_assembly::term::{EventKind, Office};
 use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::accounts::committee::{self, PollPurpose, StoredTerm};
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::terms::{self, CommitteePollRequest, NewMember, Submission};
 use yepiao_flows::voting::convening::polls::VotingMethod;
-use yepiao_flows::{Context, Error, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::paths::build_poll_link;
-use yepiao_server::http::reply;
-use yepiao_server::prelude::{convert, path_params, request, response, route};
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{
-    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Rfc3339,
-    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
-};
-use yepiao_store::ids::{AccountId, TermId};
 
 const AWAITS_APPROVAL: &str = "The unchanged term, because the change needs a second approver";
 

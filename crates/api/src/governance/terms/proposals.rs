@@ -3,15 +3,10 @@
 use yepiao_assembly::term::proposal::{Change, Side};
 use yepiao_assembly::term::{Term, notices};
 use yepiao_flows::governance::terms::{self, OpenProposal};
-use yepiao_flows::{Context, Error, Permission};
-use yepiao_server::http::reply;
-use yepiao_server::prelude::{path_params, response, route};
-use yepiao_server::{
-    Access, Callers, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::Callers;
+use yepiao_server::prelude::*;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::membership::Role;
-use yepiao_store::ids::AccountId;
 
 /// Path parameters of a proposal.
 #[path_params]

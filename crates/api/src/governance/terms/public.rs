@@ -3,10 +3,7 @@
 use yepiao_assembly::term::{Member, Office};
 use yepiao_flows::accounts::{committee, communities};
 use yepiao_flows::voting::results::disclosure::caveats;
-use yepiao_server::http::reply;
-use yepiao_server::prelude::{response, route};
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::{Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes};
+use yepiao_server::prelude::*;
 
 use crate::governance::terms::views::build_photo_url;
 

@@ -6,15 +6,10 @@ use yepiao_flows::accounts::committee::{self, PollPurpose, RunningPoll, StoredTe
 use yepiao_flows::governance::duties::list_term_duties;
 use yepiao_flows::voting::results::disclosure::caveats;
 use yepiao_flows::voting::results::ties;
-use yepiao_flows::{CommunityAccess, Context, Error};
-use yepiao_server::Result;
-use yepiao_server::prelude::{convert, response};
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::Citation;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 use yepiao_store::accounts::membership;
-use yepiao_store::ids::{AccountId, CommunityId};
 
 /// The term of a committee (一届业主委员会).
 #[response]

@@ -2,7 +2,6 @@
 
 use yepiao_flows::voting::balloting::enrolments::queue::{self, Entry, Part};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::voters::Claim;
 use yepiao_store::owners::enrolment::Way;
 

@@ -3,10 +3,7 @@
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::name;
-use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, UnitUse};
-use yepiao_flows::FieldError;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::claims::{self, DocumentData, PersonalData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::balloting::enrolments::review::{self, Approval, EnrolmentReview};
@@ -16,7 +13,6 @@ use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::claims::SecondReview;
 use yepiao_server::views::identity_checks::AdvanceCheck;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_server::views::voters::Claim;
 use yepiao_store::owners::claim;

@@ -1,6 +1,5 @@
 //! Everything about one flat and its owner.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::balloting::card::{self, FlatPollStatus};

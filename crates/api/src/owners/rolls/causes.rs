@@ -4,15 +4,12 @@
 use std::collections::BTreeSet;
 
 use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
-use yepiao_flows::CommunityAccess;
-use yepiao_flows::FieldError;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
 use yepiao_flows::owners::rolls::import::{ImportDraft, RecordedDecision};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::{Address, serde_name};
+use yepiao_server::views::rolls::serde_name;
 
 use crate::owners::rolls::decisions::{change_import, parse_action};
 use crate::owners::rolls::imports::ImportPath;

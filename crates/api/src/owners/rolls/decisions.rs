@@ -2,13 +2,10 @@
 
 use serde::de::DeserializeOwned;
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
-use yepiao_flows::CommunityAccess;
-use yepiao_flows::FieldError;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_server::HandlerError;
-use yepiao_server::http::problem::{Code, Problem};
+use yepiao_server::http::problem::Code;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::serde_name;
 

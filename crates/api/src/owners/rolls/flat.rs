@@ -1,8 +1,6 @@
 //! A flat as a resource with a stable address, for clients that sync the roll.
 
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
-use yepiao_flows::CommunityAccess;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::flats::lock_flat;
 use yepiao_flows::owners::rolls::reading::GivenUnit;

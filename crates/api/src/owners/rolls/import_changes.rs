@@ -1,14 +1,9 @@
 //! The changes that an import would make to the roll.
 
-use std::sync::Arc;
-
 use yepiao_election::roll::Change;
-use yepiao_flows::FieldError;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import_changes::{self, PreviewedImport};
-use yepiao_server::http::problem::Problem;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::RollChange;
 

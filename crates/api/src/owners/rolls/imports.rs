@@ -1,20 +1,17 @@
 //! Roll imports: upload a file, check it, and make it a version of the roll or discard it.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use actix_web::http::header::{HeaderValue, LOCATION};
 use actix_web::{ResponseError as _, web};
 use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
-use yepiao_flows::CommunityAccess;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::complete::{CompletedImport, PreparedImport, ReplaceOptions};
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
-use yepiao_server::http::problem::{Code, Problem};
+use yepiao_server::http::problem::Code;
 use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Unit, Weights};
 use yepiao_store::TextEnum;

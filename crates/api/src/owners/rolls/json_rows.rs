@@ -3,7 +3,6 @@
 use actix_web::web;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_assembly::roll_import::{Field, RowCode, Waiting};
-use yepiao_election::language::Text;
 use yepiao_election::roll::UnitUse;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::complete::ReplaceOptions;

@@ -3,10 +3,9 @@
 
 use yepiao_assembly::roll_import::{Field, Preview, discreet, discreet_name};
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_server::{Answer, Result, StaffCall};
+use yepiao_server::prelude::*;
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;

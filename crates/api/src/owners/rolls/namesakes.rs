@@ -2,7 +2,6 @@
 
 use yepiao_flows::owners::rolls::namesakes::{self, QuestionDetails, Verdict};
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::Address;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "rolls", {

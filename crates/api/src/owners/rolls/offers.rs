@@ -6,7 +6,6 @@ use yepiao_assembly::roll_import::{
 use yepiao_flows::owners::rolls::decide_batch::{self, ChosenOffer};
 use yepiao_flows::owners::rolls::import::ImportDraft;
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::Address;
 
 use crate::owners::rolls::causes::{BulkDecisionResult, save_batch};
 use crate::owners::rolls::decisions::change_import;

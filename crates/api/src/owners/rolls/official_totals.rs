@@ -1,6 +1,5 @@
 //! The official figures that a roll must match if it began with registrations.
 
-use yepiao_flows::CommunityAccess;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::official_totals::{self, Size};
 use yepiao_server::prelude::*;

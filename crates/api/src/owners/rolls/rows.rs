@@ -2,13 +2,11 @@
 //! unmasked data of one row.
 
 use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
-use yepiao_flows::FieldError;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_server::http::problem::{Code, Problem};
+use yepiao_server::http::problem::Code;
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::{Address, serde_name};
+use yepiao_server::views::rolls::serde_name;
 
 use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::names::{NameMasker, respond_with_names};

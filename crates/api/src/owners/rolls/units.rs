@@ -2,7 +2,6 @@
 
 use yepiao_assembly::roll_import::RowCode;
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, IdentityKind, UnitUse};
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::correct::{
@@ -14,7 +13,6 @@ use yepiao_server::http::paths::build_flat_link;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::agenda::convert_all;
-use yepiao_server::views::rolls::Address;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_store::TextEnum;
 

@@ -1,6 +1,5 @@
 //! Versions of the roll.
 
-use yepiao_election::language::Text;
 use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls;

@@ -8,7 +8,7 @@ use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
 use yepiao_flows::owners::rolls::kept::KeptUnit;
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::{Address, serde_name};
+use yepiao_server::views::rolls::serde_name;
 
 /// The effects that a roll change would have on owners.
 #[response]

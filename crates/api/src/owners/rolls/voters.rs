@@ -1,7 +1,6 @@
 //! The voters in a version of the roll.
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::owners::rolls::voters::{VoterPager, VoterSummary};
 use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;

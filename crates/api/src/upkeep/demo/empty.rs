@@ -11,16 +11,14 @@
 //! With `"neighbours": true`, other owners are nominated until there is one more nominee than there
 //! are seats, and everyone who has not voted chooses the first answers.
 
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use actix_web::HttpResponse;
 use actix_web::http::{Method, header};
 use actix_web::rt::time::sleep;
 use yepiao_flows::owners::codes::CODE_TTL;
-use yepiao_server::http::problem::Problem;
+use yepiao_server::prelude::*;
 use yepiao_server::state::shortcut::{Shortcut, SkipError, SkipRequest};
-use yepiao_server::{Answer, Body, Call, Code, Router};
 
 /// How long a request waits for a code, or for the demo to start.
 const TIMEOUT: Duration = Duration::from_secs(60);

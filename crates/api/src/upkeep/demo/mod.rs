@@ -23,30 +23,24 @@ pub(crate) mod empty;
 pub(crate) mod tour;
 
 use std::future::ready;
-use std::sync::Arc;
 
 use actix_web::HttpResponse;
 use actix_web::http::Method;
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::serial::Serial;
 use yepiao_flows::accounts::{sign_in, staff};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::codes::CODE_TTL;
 use yepiao_flows::owners::{pass, remembered};
 use yepiao_flows::upkeep::demo::{self, TourStage};
-use yepiao_flows::{Error, Refusal};
-use yepiao_server::http::reply;
 use yepiao_server::http::session::session_response;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
 use yepiao_server::outside::gateway::Outbox;
 use yepiao_server::prelude::request;
+use yepiao_server::prelude::*;
 use yepiao_server::state::tour::{Job, JobFailure, Tour};
 use yepiao_server::views::demo::to_demo_people;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{Answer, Body, Call, Code, PathParams, PendingAnswer, Router};
-use yepiao_store::ids::{CommunityId, PollId};
-use zeroize::Zeroizing;
 
 pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
     router.add_undocumented(Method::GET, "/api/demo/people", list_people);

@@ -8,15 +8,12 @@
 //! | `GET /api/tour/roll` | Describes that spreadsheet, until the visitor has chosen a flat. |
 //! | `POST /api/tour/orders` | Starts a job, which runs until the report's `is_busy` is false. |
 
-use std::sync::Arc;
-
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
 use yepiao_assembly::roll_import::MAX_FILE;
-use yepiao_server::http::problem::{Problem, requested_language};
-use yepiao_server::http::reply;
+use yepiao_server::http::problem::requested_language;
+use yepiao_server::prelude::*;
 use yepiao_server::state::guide::{Guide, Order};
-use yepiao_server::{Answer, Body, Call, Code, Router};
 
 pub(crate) fn routes(router: &mut Router) {
     router.add_undocumented(Method::GET, "/api/tour", get_report);

@@ -3,7 +3,6 @@
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::Ballot;
-use yepiao_flows::FieldError;
 use yepiao_flows::base::expiry;
 use yepiao_flows::voting::balloting::casting::cast::{self, IncomingBallot};
 use yepiao_flows::voting::balloting::casting::void;

@@ -1,7 +1,6 @@
 //! Requests for a slip or a paper ballot, which owners can track without signing in.
 
 use yepiao_election::roll::UnitAddress;
-use yepiao_flows::FieldError;
 use yepiao_flows::voting::balloting::casting::request_states;
 use yepiao_flows::voting::balloting::casting::requests::{self, RequestDetails, Way};
 use yepiao_server::prelude::*;

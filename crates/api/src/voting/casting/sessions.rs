@@ -1,7 +1,5 @@
 //! Voting sessions: the steps from presenting a slip to receiving the token for casting a ballot.
 
-use std::sync::Arc;
-
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
@@ -12,13 +10,10 @@ use yepiao_flows::voting::balloting::casting::session::{
 };
 use yepiao_flows::voting::balloting::casting::{self, CastingPoll, advance_check, factor};
 use yepiao_server::HandlerError;
-use yepiao_server::http::problem::{Code, Problem, refusal_code};
+use yepiao_server::http::problem::{Code, refusal_code};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 use yepiao_server::views::shares::OwnShare;
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_store::TimeDelta;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,7 +1,6 @@
 //! Turnout by number of people and by area. Choices are never shown.
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::accounts::staff;
 use yepiao_flows::voting::balloting::casting::estimate::{self, Coverage};
 use yepiao_flows::voting::balloting::casting::turnout::{self, Turnout};

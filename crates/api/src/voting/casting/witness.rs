@@ -3,8 +3,6 @@
 use yepiao_flows::voting::balloting::casting::witness;
 use yepiao_server::HandlerError;
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,6 +1,5 @@
 //! Progress of a count.
 
-use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::results::counting::{self, Progress, TrusteeProgress};
 use yepiao_server::prelude::*;

@@ -2,7 +2,6 @@
 //! differ from the certificate.
 
 use yepiao_assembly::caveat::Caveat;
-use yepiao_assembly::course::Phase;
 use yepiao_election::certificate::public::AreaCheck;
 use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
 use yepiao_election::record::Edition;
@@ -13,10 +12,8 @@ use yepiao_flows::voting::results::disclosure::{self, caveats, second_tally};
 use yepiao_flows::voting::results::rulings::{self, Awaited};
 use yepiao_flows::voting::results::{basis, exact_figures, headline, ties};
 use yepiao_server::background::counting::rewrite_record;
-use yepiao_server::http::problem::Problem;
 use yepiao_server::prelude::*;
 use yepiao_server::views::disclosure::{ResultDisclosure, ResultSecondTally};
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::ResultRuling;
 
 use crate::voting::counting::VersionQuery;

@@ -5,7 +5,6 @@ use yepiao_flows::ResultExt as _;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::convening::time_stamps;
 use yepiao_server::prelude::*;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::time_stamp::StampedKind;
 
 pub(super) fn routes(router: &mut Router) {

@@ -1,10 +1,8 @@
 //! The list of homes (各户).
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::voting::balloting::casting::insight::Insight;
 use yepiao_flows::voting::balloting::doors::homes::{
     self, Home, HomeReader, HomeState, Mark, NextAction,

@@ -10,8 +10,6 @@ use yepiao_flows::voting::balloting::doors::homes::{
 use yepiao_flows::voting::balloting::doors::visits::Outcome;
 use yepiao_flows::voting::balloting::opening::deliveries::State as SlipState;
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 use yepiao_store::TextEnum as _;
 use yepiao_store::owners::claim::RejectionReason;
 

@@ -3,7 +3,6 @@
 use actix_web::HttpResponse;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use yepiao_flows::FieldError;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::balloting::doors::homes::HomeReader;
 use yepiao_flows::voting::balloting::doors::photos;

@@ -4,10 +4,8 @@
 use std::collections::HashSet;
 use std::fs::File;
 use std::io::Write as _;
-use std::sync::Arc;
 
 use maud::Html;
-use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::record::Edition;
 use yepiao_election::rules::Calendar;
@@ -31,9 +29,7 @@ use yepiao_server::render::print::notice_data::{render_notice, render_share_shee
 use yepiao_server::render::print::pictures::{self, PictureSize};
 use yepiao_server::render::print::report::Report;
 use yepiao_server::render::print::{self, Document, annex_list, ballots};
-use yepiao_server::state::service::Service;
 use yepiao_server::state::transaction;
-use yepiao_store::{TimeDelta, Timestamp};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 

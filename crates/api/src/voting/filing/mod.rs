@@ -7,7 +7,6 @@ mod sheets;
 use std::collections::HashSet;
 
 use yepiao_assembly::filing::holds;
-use yepiao_flows::FieldError;
 use yepiao_flows::voting::convening::chronology;
 use yepiao_flows::voting::convening::documents::{list_all, list_folders_of};
 use yepiao_flows::voting::convening::memos::Memo;
@@ -18,7 +17,6 @@ use yepiao_flows::voting::reports::filing::{
 use yepiao_flows::voting::reports::folders::list as list_documents;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
-use yepiao_store::Timestamp;
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
 /// checks that were added in later releases are reported in `warnings` instead.

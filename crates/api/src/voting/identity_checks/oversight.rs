@@ -1,7 +1,6 @@
 //! Listing and revoking a community's identity checks.
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
 use yepiao_enums::TextEnum as _;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
@@ -10,8 +9,6 @@ use yepiao_flows::voting::balloting::enrolments::review;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::identity_checks::AdvanceCheck;
-use yepiao_server::views::rolls::Address;
-use yepiao_store::Timestamp;
 use yepiao_store::owners::identity_check;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};

@@ -1,6 +1,5 @@
 //! Routes through which an owner requests a live identity check.
 
-use yepiao_flows::FieldError;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks::requests;
 use yepiao_flows::owners::remembered;

@@ -7,8 +7,6 @@ use yepiao_flows::voting::balloting::casting::ballot_access;
 use yepiao_flows::voting::balloting::check_offer;
 use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::LiveMethod;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

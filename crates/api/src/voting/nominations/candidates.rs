@@ -4,7 +4,6 @@ use yepiao_assembly::nomination::order::Doubt;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::strike::StrikeCause;
 use yepiao_enums::enum_schemas;
-use yepiao_flows::FieldError;
 use yepiao_flows::voting::convening::nominations::order::{self, CandidateDraw, ListedCandidate};
 use yepiao_flows::voting::convening::nominations::{self, OrderMethod};
 use yepiao_flows::voting::convening::polls;

@@ -1,13 +1,11 @@
 //! The nomination form (自荐表、推荐表) as JSON.
 
-use serde::{Deserialize, Serialize};
+use utoipa::PartialSchema;
 use utoipa::openapi::{RefOr, Schema, Type};
-use utoipa::{PartialSchema, ToSchema};
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
 use yepiao_flows::voting::convening::nominations::FormInput;
-use yepiao_server::prelude::{convert, request, response};
-use yepiao_server::views::rolls::Address;
+use yepiao_server::prelude::*;
 
 /// Year and month of birth.
 #[convert(into = Birth)]

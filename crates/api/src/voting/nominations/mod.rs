@@ -12,7 +12,6 @@ mod unchecked;
 
 use actix_web::web::Bytes;
 use yepiao_flows::accounts::access::CommunityAccess;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::nominations::{self, StoredNomination, Target};
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;

@@ -4,7 +4,6 @@
 use actix_web::web::Payload;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::nomination::review::Reason;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::codes::SentCode;

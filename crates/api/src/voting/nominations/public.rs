@@ -4,7 +4,6 @@ use actix_web::http::header;
 use yepiao_flows::voting::convening::nominations::{self, order};
 use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Candidate, WarningView, candidate_view};
-use yepiao_store::Timestamp;
 use yepiao_store::voting::candidate_order::OrderRule;
 use yepiao_store::voting::nomination::NominationStatus;
 

@@ -3,14 +3,12 @@
 use yepiao_assembly::nomination::review::{Reason, Review, Verdict};
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::owners::claims::Approval;
 use yepiao_flows::voting::convening::nominations::{self, Content, ReviewInput};
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::voting::nomination::Nomination as Row;
 

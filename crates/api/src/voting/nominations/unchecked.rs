@@ -1,14 +1,13 @@
 //! Routes for nomination forms that are sent without a code and wait for a reviewer.
 
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::voting::convening::nominations::{self, FormState, ListedForm, SentForm};
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::limits::Submission;
-use yepiao_server::views::rolls::{Address, Unit};
+use yepiao_server::views::rolls::Unit;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 use crate::voting::nominations::form::NominationForm;

@@ -9,7 +9,6 @@ mod views;
 use views::{DateRange, Notice, NoticeListItem};
 use yepiao_assembly::notice::{Kind, PartText, Window};
 use yepiao_crypto::hash::Digest;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;

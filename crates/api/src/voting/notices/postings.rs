@@ -4,7 +4,6 @@ use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
 use yepiao_assembly::notice::posting::Seen;
-use yepiao_flows::FieldError;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices;

@@ -10,7 +10,6 @@ use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices;
 use yepiao_server::prelude::*;
 use yepiao_server::views::{NoticePart, to_notice_parts};
-use yepiao_store::Timestamp;
 
 /// A range of days in local time, including the first and the last day.
 #[response(as = Days)]

@@ -7,7 +7,6 @@ use yepiao_flows::voting::balloting::opening::deliveries::{
 use yepiao_flows::voting::balloting::opening::to_address;
 use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
-use yepiao_server::views::rolls::Address;
 
 /// A delivery to be recorded.
 #[request]

@@ -9,8 +9,6 @@ mod trustee;
 mod trustees;
 mod voters;
 
-use std::sync::Arc;
-
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::balloting::opening::{self, schedule};
 use yepiao_flows::voting::convening::polls;

@@ -3,28 +3,22 @@
 use actix_web::HttpResponse;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::beginning;
+use yepiao_flows::ResultExt as _;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::base::fields;
 use yepiao_flows::voting::balloting::opening::slips::{self, VoidReason};
 use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
 use yepiao_flows::voting::balloting::opening::{remote, slip_origins};
 use yepiao_flows::voting::convening::{polls, shares};
-use yepiao_flows::{Error, Permission, Refusal, ResultExt as _};
 use yepiao_server::http::paths::VoterPath;
 use yepiao_server::http::paths::build_poll_link;
-use yepiao_server::http::reply;
-use yepiao_server::prelude::{request, response, route};
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::shares::describe_own_shares;
 use yepiao_server::render::print::slips::{Header, SlipData, SlipDocument, SlipSize};
 use yepiao_server::render::qr;
 use yepiao_server::views::Message;
 use yepiao_server::views::voters::VoterQuery;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
-    add_routes,
-};
-use zeroize::Zeroizing;
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not
 /// vote by phone. By default, the slips show the poll's own contact details and ballot boxes.

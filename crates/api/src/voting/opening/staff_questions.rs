@@ -1,6 +1,5 @@
 //! What a poll's staff confirm about each other.
 
-use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::results::staffing::{self, StaffQuestionKind};

@@ -5,7 +5,6 @@ use yepiao_flows::voting::balloting::team::{
     self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
 };
 use yepiao_server::prelude::*;
-use yepiao_server::state::service::Service;
 use yepiao_store::voting::team::Side;
 
 use super::trustees::{TrusteeLink, to_trustee_link};

@@ -4,7 +4,6 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::balloting::opening::trustees::{self, CeremonyState, Link};
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
-use yepiao_server::state::service::Service;
 use yepiao_store::voting::trustee;
 
 /// The trustees to appoint for a poll.

@@ -1,18 +1,14 @@
 //! The frozen voter list of a poll and its credentials, which an authority or the service
 //! generates.
 
-use std::sync::Arc;
-
 use actix_web::web::Payload;
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::Points;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::balloting::opening::voters::{
     self, CredentialSource, FrozenVoters, PreparedVoterList,
 };
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::HandlerError;
-use yepiao_server::http::problem::Problem;
 use yepiao_server::prelude::*;
 
 /// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.

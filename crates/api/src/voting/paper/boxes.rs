@@ -1,6 +1,5 @@
 //! The sealing (封箱) and opening (开箱) of ballot boxes.
 
-use yepiao_assembly::course::Phase;
 use yepiao_flows::voting::balloting::paper::balance::{self, BoxBalance, BoxState};
 use yepiao_flows::voting::balloting::paper::box_corrections::{self, Piles};
 use yepiao_flows::voting::balloting::paper::{boxes, closing, doubles, seals};

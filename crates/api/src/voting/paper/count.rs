@@ -6,7 +6,6 @@ use actix_web::web::{Bytes, Payload};
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::record::Edition;
 use yepiao_election::weight::Weight;
-use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::balloting::paper;
@@ -20,7 +19,6 @@ use yepiao_server::render::print::count_sheet::html;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::rulings::RulingObstacle;
-use yepiao_store::Timestamp;
 
 /// The state of a poll's paper ballots.
 #[response]

@@ -10,9 +10,7 @@ mod words;
 
 use words::Instruction;
 use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_election::serial::Serial;
-use yepiao_flows::FieldError;
 use yepiao_flows::voting::balloting::paper::{
     self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients,
     Verdict,
@@ -20,8 +18,6 @@ use yepiao_flows::voting::balloting::paper::{
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
-use yepiao_server::views::polls::BilingualText;
-use yepiao_server::views::rolls::Address;
 use yepiao_server::views::voters::PaperListItem;
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 

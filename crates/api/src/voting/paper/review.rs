@@ -6,7 +6,6 @@ use yepiao_flows::voting::balloting::paper::rejections::{self, Rejection, Standi
 use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, closing, pending};
 use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_server::prelude::*;
-use yepiao_server::views::rolls::Address;
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
 use super::{PaperSerialBody, ReceivedPaperView};

@@ -1,7 +1,6 @@
 //! Short instructions that tell a teller what to do with a returned paper ballot.
 
 use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_election::language::Text;
 use yepiao_flows::voting::balloting::paper::{ReceivedPaper, Verdict};
 use yepiao_server::prelude::*;
 use yepiao_store::voting::paper::InvalidReason;

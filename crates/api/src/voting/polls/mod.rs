@@ -16,12 +16,10 @@ mod timeline;
 use actix_web::web::Bytes;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaMatter, ChoiceItem, Scope};
 use yepiao_flows::accounts::access::CommunityAccess;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls::{self, LockedPoll, Meeting};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
 use yepiao_server::http::paths::build_poll_link;
@@ -31,7 +29,6 @@ use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
 use yepiao_server::views::meaning::ItemMeaning;
 use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
-use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 
 /// A poll's texts and questions.

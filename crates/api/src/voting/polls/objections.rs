@@ -1,9 +1,7 @@
 //! Objections (异议), which anybody can submit and the preparatory group answers.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
 use yepiao_election::channels::line::Channel;
-use yepiao_election::language::Text;
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::Weight;
 use yepiao_flows::base::statement::Statement;
@@ -18,7 +16,7 @@ use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::limits::Submission;
-use yepiao_server::views::rolls::{Address, RollVoter, Unit};
+use yepiao_server::views::rolls::{RollVoter, Unit};
 use yepiao_store::TextEnum;
 use yepiao_store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
 

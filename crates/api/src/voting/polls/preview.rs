@@ -1,7 +1,6 @@
 //! A dry run of a poll's step, including the notice that would be posted afterwards. Before staff
 //! take an irreversible step, they can see exactly what owners will read.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::log::opening::Maker as CredentialMaker;

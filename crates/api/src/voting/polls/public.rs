@@ -1,6 +1,5 @@
 //! Public routes for polls. They need no account, and do not reveal who is on the roll.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::prelude::*;
@@ -9,7 +8,6 @@ use yepiao_server::views::rolls::{
     OfficialTotals, RollChange, RollVoter, VotersFilter, VotersQuery, Weights,
 };
 use yepiao_server::{SearchQuery, parse_cursor_key};
-use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;
 

@@ -4,14 +4,12 @@ use serde_json::Value;
 use yepiao_assembly::pasted::clean_text;
 use yepiao_election::channels::approval::Method;
 use yepiao_election::rules::{Adjustment, Basis, Cited, RuleSet, cited, widen_rules};
-use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::OptionExt;
 use yepiao_flows::accounts::{communities, community_rules};
 use yepiao_flows::voting::balloting::check_offer;
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{CommunityAccess, OptionExt};
 use yepiao_server::prelude::*;
 use yepiao_server::views::polls::Poll;
-use yepiao_store::ids::Entity;
 
 use crate::voting::polls::change_poll;
 

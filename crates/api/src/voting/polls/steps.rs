@@ -1,7 +1,6 @@
 //! State transitions of a poll. If a step is refused, the response says what is missing. Only the
 //! chair can override a legal period.
 
-use yepiao_assembly::course::Phase;
 use yepiao_flows::voting::balloting::opening::schedule;
 use yepiao_flows::voting::convening::polls::{self, WaiverReasons};
 use yepiao_flows::voting::reports::filing;

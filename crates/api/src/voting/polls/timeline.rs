@@ -1,6 +1,6 @@
 //! A poll's timeline, with its current state, next step, blockers and deadlines.
 
-use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
+use yepiao_assembly::course::{LegalPeriod, Obstacle};
 use yepiao_flows::voting::convening::polls::{self, AnnouncementDay, Milestone, Poll};
 use yepiao_flows::voting::guidance::obligations::UpcomingStep;
 use yepiao_flows::voting::guidance::timeline::{self, Timeline};
@@ -10,8 +10,6 @@ use yepiao_server::prelude::*;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::plan::{PlanStage, StepWarning, describe_blocker};
-use yepiao_server::views::polls::BilingualText;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::voting::polls::calls::{NextCall, list_calls};

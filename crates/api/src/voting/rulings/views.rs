@@ -2,7 +2,6 @@
 
 use yepiao_flows::voting::results::rulings::{self, Awaited, RulingKind};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 
 /// A proposed ruling. All its fields are published once it is confirmed.

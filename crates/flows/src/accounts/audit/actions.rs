@@ -1,7 +1,6 @@
 //! The actions that the audit log records, with their stored codes and their labels.
 
-use yepiao_election::language::Text;
-use yepiao_store::text_enum;
+use crate::base::prelude::*;
 
 /// Defines a `text_enum!` and its method `label` from rows of the form
 /// `Variant => (stored word, [chinese, english]),`.

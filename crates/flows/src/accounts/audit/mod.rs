@@ -17,12 +17,10 @@ pub use actions::Action;
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
 use yepiao_store::accounts::audit::{self, Entry};
-use yepiao_store::ids::Entity;
-use yepiao_store::ids::{AccountId, CommunityId};
-use yepiao_store::{self as store, Connection, StoreError, text_enum};
+use yepiao_store::{self as store, Connection, StoreError};
 
 use crate::accounts::access::Caller;
-use crate::{CommunityAccess, Context, OptionExt, Result};
+use crate::accounts::prelude::*;
 
 /// The audit log chain for actions that belong to no community.
 pub const SERVICE_CHAIN: &str = "service";

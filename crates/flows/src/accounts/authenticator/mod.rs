@@ -13,10 +13,9 @@ use yepiao_store::accounts::{account, authenticator};
 use yepiao_store::base::clock::latest_credible;
 
 use crate::accounts::access::Caller;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::second_factor::{self, Credentials};
 use crate::accounts::{session, sign_in};
-use crate::base::prelude::*;
 use crate::base::token;
 
 const COLUMN: &str = "authenticators.sealed";

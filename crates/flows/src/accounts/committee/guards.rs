@@ -6,21 +6,19 @@
 //! phone numbers, building assignments, property company accounts or community settings, or take
 //! down or restore content. Links that they created are suspended.
 
-use std::collections::BTreeSet;
-
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::spelling::name;
 use yepiao_assembly::term::Member;
 use yepiao_election::package::Part;
 use yepiao_store::accounts::{account, membership};
-use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     PollPurpose, RunningPoll, StoredTerm, find_current, list_running_polls, load_law_and_today,
     lock_current, roles,
 };
-use crate::{CommunityAccess, Context, Permission, Refusal, Result};
+use crate::base::prelude::*;
+use crate::{CommunityAccess, Permission};
 
 /// Lists the committee seats for which a recall would restrict this account.
 ///

@@ -29,11 +29,8 @@ use yepiao_assembly::term::Term;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term::{self, TermRow};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::base::law;
-use crate::base::prelude::*;
 
 const CONTENT_COLUMN: &str = "terms.content";
 

@@ -8,19 +8,15 @@ use yepiao_assembly::term::proposal::Side;
 use yepiao_assembly::term::{Caretaker, HandOver, Member, Office, Standing, Term};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
-use yepiao_store::base::cursor::StaffCursor;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today,
     lock_current,
 };
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
+use crate::accounts::prelude::*;
 use crate::accounts::rehearsal;
-use crate::accounts::roles::Role;
-use crate::base::prelude::*;
 
 /// The roles that belong to the committee. Tellers, canvassers and supervisors keep their roles
 /// when the committee changes.

@@ -3,14 +3,11 @@
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
-use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
-use crate::CommunityAccess;
 use crate::accounts::committee::recalls::{RecallItem, list_recalls};
 use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, lock_current};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 text_enum! {
     /// The kind of change that a poll makes to the committee.

@@ -4,13 +4,10 @@
 use jiff::ToSpan as _;
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_store::accounts::{account, membership};
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, roles};
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::accounts::{access, offices};
-use crate::{CommunityAccess, Context, Result};
 
 /// How many days after a new committee is recorded the subdistrict office may give it console
 /// access without the old committee's consent.

@@ -3,8 +3,6 @@
 //! The roles are removed and kept in the term. No permission check can then overlook the
 //! suspension, and the former members are free to stand in the repeat.
 
-use std::collections::BTreeSet;
-
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::SuspendedRole;
 use yepiao_store::TextEnum as _;
@@ -13,18 +11,15 @@ use yepiao_store::accounts::community;
 use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
-use yepiao_store::base::cursor::StaffCursor;
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_day, load_law_and_today,
 };
-use crate::accounts::communities;
 use crate::accounts::history::History;
-use crate::accounts::roles::{Role, may_grant};
+use crate::accounts::prelude::*;
+use crate::accounts::roles::may_grant;
 use crate::accounts::staff::parse_buildings;
-use crate::base::prelude::*;
 
 /// When the election was annulled.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,11 +2,9 @@
 //! preparatory group, and 主任 and 委员 in a committee.
 
 use yepiao_assembly::term::Office;
-use yepiao_store::ids::{CommunityId, InvitationId};
 
 use crate::accounts::committee::{StoredTerm, find_current, load_law_and_today, sides};
-use crate::accounts::roles::Role;
-use crate::{CommunityAccess, Context, Result};
+use crate::accounts::prelude::*;
 
 /// Determines which titles a user sees in a community.
 #[derive(Default)]

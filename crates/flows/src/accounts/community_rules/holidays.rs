@@ -9,13 +9,11 @@ use yepiao_assembly::english::english_date;
 use yepiao_election::rules::{Calendar, Holiday, HolidayTable, RuleSet};
 use yepiao_store::Connection;
 use yepiao_store::accounts::holiday_year;
-use yepiao_store::ids::Entity;
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::audit::{self, Action};
 use crate::accounts::community_rules::region::add_holiday_file;
 use crate::accounts::community_rules::{holiday_table_error, load_region_rules, parse_rules};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 const DAYS_COLUMN: &str = "holiday_years.days";
 /// The suffix of the holiday table's source in a rule set. It distinguishes years that an operator

@@ -11,13 +11,12 @@ pub(crate) use changes::apply_changes;
 pub(crate) use region::{built_in_rules, holiday_table_error, load_region_rules, rules_for_region};
 use serde_json::Value;
 use yepiao_election::rules::{Adjustment, Basis, cited, find_place, list_choices};
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::accounts::community_rule;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action as Entry};
-use crate::accounts::{committee, communities};
-use crate::base::prelude::*;
+use crate::accounts::audit::Action as Entry;
+use crate::accounts::committee;
+use crate::accounts::prelude::*;
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
 /// Communities do not choose their holidays, and a saved table would hide those of later years.

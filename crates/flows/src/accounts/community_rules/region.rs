@@ -2,10 +2,9 @@
 
 use yepiao_election::rules::{HolidayTable, find_place, widen_rules};
 use yepiao_store::Connection;
-use yepiao_store::ids::Entity;
 
 use crate::accounts::community_rules::holidays;
-use crate::{Context, Error, InternalError, OptionExt, Result};
+use crate::base::prelude::*;
 
 /// The text of a built-in rule set.
 pub(crate) fn built_in_rules(id: &str) -> Result<&'static str> {

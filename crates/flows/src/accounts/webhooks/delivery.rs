@@ -5,14 +5,12 @@
 //! If a process dies during an attempt, another one repeats it when the lease has expired.
 
 use rand_core::Rng as _;
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::feed::{self, Event};
 use yepiao_store::accounts::webhook::{self, LongestWaits, Webhook};
-use yepiao_store::ids::WebhookId;
 use yepiao_store::voting::restoration;
 
 use crate::accounts::webhooks::{Endpoint, SEALED_COLUMN};
-use crate::{Context, Result, StorageLocation};
+use crate::base::prelude::*;
 
 const FIRST_PAUSE: TimeDelta = TimeDelta::seconds(5);
 /// The lease must be much longer than the timeout of a request.

@@ -8,13 +8,9 @@ pub use yepiao_store::accounts::webhook::Webhook;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use rand_core::Rng as _;
-use serde::{Deserialize, Serialize};
 use yepiao_store::accounts::{feed, webhook};
-use yepiao_store::ids::WebhookId;
-use zeroize::Zeroizing;
 
-use crate::accounts::audit::{self, Action};
-use crate::{CommunityAccess, Context, Error, Result, StorageLocation};
+use crate::accounts::prelude::*;
 
 const SEALED_COLUMN: &str = "webhooks.sealed";
 /// Standard Webhooks marks a symmetric secret with this prefix.

@@ -1,14 +1,11 @@
 //! Lists a community's notice board, newest first: the board's own entries and the notices of the
 //! community's polls.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_assembly::board::{Content, EntryKind, Origin};
 use yepiao_assembly::notice::{Kind, Part};
 use yepiao_assembly::relay::Enterer;
 use yepiao_assembly::scope::add_to_title;
 use yepiao_election::package;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::{self, BoardEntryRow};
 use yepiao_store::voting::notice::{self, FrozenNotice};
 use yepiao_store::voting::poll_agenda;

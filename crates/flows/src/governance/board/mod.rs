@@ -10,7 +10,6 @@ pub mod log;
 mod poll_news;
 mod write;
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
 pub use poll_news::{PollChange, PollNews};
@@ -19,15 +18,13 @@ use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Remainder, Se
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::relay::Enterer;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
 use yepiao_store::voting::{poll, poll_origin};
 
 use crate::accounts::relay;
-use crate::base::prelude::*;
 use crate::voting::convening::annexes;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::shares::ShareTable;
 use crate::voting::results::approved_costs;
 

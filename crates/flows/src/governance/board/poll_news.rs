@@ -1,6 +1,5 @@
 //! Records that a board entry tells the owners about a cancelled or delayed poll.
 
-use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
 use crate::base::prelude::*;

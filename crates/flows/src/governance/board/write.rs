@@ -13,12 +13,10 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
 use yepiao_store::governance::{board_mark, number_floor};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, relay};
+use crate::accounts::prelude::*;
+use crate::accounts::relay;
 use crate::base::fields::invalid_field;
 use crate::base::limits::MAX_BOARD_ENTRIES_PER_DAY;
-use crate::base::prelude::*;
 use crate::governance::board::{
     CONTENT_COLUMN, PollNews, PostedEntry, list_current_entries, list_financial_accounts, log,
     poll_news,

@@ -1,18 +1,15 @@
 //! Loads the data from which duties are derived, using a fixed number of queries for any number of
 //! communities.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_assembly::board::{EntryKind, Remainder};
 use yepiao_assembly::filing::{MEMBERS_FOLDER, holds};
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
-use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::BoardEntryRow;
 use yepiao_store::governance::duty::{self, MeetingPlanRow, PollItemsRow};
 
 use crate::accounts::committee::StoredTerm;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::board::parse_figures;
 use crate::governance::lists::NamedList;
 use crate::voting::convening::documents;

@@ -3,10 +3,9 @@
 use yepiao_assembly::duties::Duty;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
 
-use crate::base::prelude::*;
 use crate::governance::duties::facts::Facts;
 use crate::governance::duties::{CommunityDay, OpenDuty};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing::Revisions;
 use crate::voting::results::rulings;
 

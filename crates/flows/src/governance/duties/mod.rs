@@ -21,21 +21,17 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::term::TermDuty;
 use yepiao_election::rules::Ruled;
 use yepiao_store::TextEnum as _;
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::governance::duty;
 use yepiao_store::governance::duty_tick::{self, DutyHolder, DutyTick};
 use yepiao_store::governance::petition::{self, PetitionRow};
 use yepiao_store::upkeep::task;
 
-use crate::accounts::audit::{self, Action};
+use crate::Permission;
 use crate::accounts::committee::{self, StoredTerm};
-use crate::accounts::communities;
-use crate::accounts::roles::Role;
 use crate::base::law;
-use crate::base::prelude::*;
 use crate::governance::duties::facts::Facts;
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// The duties that one party has marked as done, as pairs of duty and subject.
 type Ticks = [(String, String)];

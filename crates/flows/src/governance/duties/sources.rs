@@ -6,14 +6,11 @@ use yepiao_assembly::petition::PetitionRules;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::package::Scope;
 use yepiao_election::rules::{Basis, Period, Ruled};
-use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::petition::PetitionRow;
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
 use crate::governance::duties::OpenDuty;
 use crate::governance::duties::facts::Facts;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Lists the duties that can arise in a poll's current phase.
 ///

@@ -4,16 +4,12 @@
 //! that the reporter withheld, because an error would confirm a guess. Such a reply is encrypted
 //! and erased together with the reporter's details, and is checked when staff approve it.
 
-use std::collections::BTreeMap;
-
-use serde::{Deserialize, Serialize};
 use yepiao_store::governance::issue::{self, Issue};
 
-use crate::accounts::audit::Action;
+use crate::accounts::prelude::*;
 use crate::base::statement::{self, Objector};
 use crate::base::token;
 use crate::governance::issues::{HandlingRecord, PERSON_COLUMN, handle};
-use crate::{CommunityAccess, Context, Refusal, Result, StorageLocation};
 
 /// The texts that await approval, by the reply's position from 1.
 pub type HeldReplies = BTreeMap<i64, String>;

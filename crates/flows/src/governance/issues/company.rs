@@ -5,15 +5,13 @@
 //! ones. Only [`authorize_issues`](crate::accounts::access::authorize_issues) accepts them.
 
 use yepiao_store::TextEnum as _;
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::accounts::company_staff::{self, CompanyAccount};
 use yepiao_store::accounts::invitation::Grant;
 
-use crate::CommunityAccess;
 use crate::accounts::access::Caller;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::base::statement::{Objector, Statement};
 use crate::governance::issues::ReporterDetail;
 

@@ -14,12 +14,10 @@ use yepiao_store::governance::issue::{self, Issue, IssueState, Party};
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::{StoredDate, TextEnum as _};
 
-use crate::CommunityAccess;
 use crate::accounts::access::IssueAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, community_rules, relay};
+use crate::accounts::prelude::*;
+use crate::accounts::{community_rules, relay};
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::base::statement::{self, MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
 use crate::base::{expiry, law};
 use crate::governance::issues::{

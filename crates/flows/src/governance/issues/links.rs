@@ -5,12 +5,9 @@ use yepiao_assembly::list::Purpose;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::meeting::{self, MeetingState};
 use yepiao_store::governance::named_list::{self, StoredListState};
-use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::issues::{HandlingRecord, handle};
 
 /// Maximum number of links of one issue.

@@ -17,15 +17,13 @@ pub mod links;
 pub mod own;
 pub mod raise;
 
-use std::collections::HashMap;
-
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::relay::Enterer;
 use yepiao_store::StoredDate;
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
 use yepiao_store::owners::raiser;
-use yepiao_store::{TextEnum as _, text_enum};
 
 use crate::accounts::access::IssueAccess;
 use crate::accounts::{committee, communities};

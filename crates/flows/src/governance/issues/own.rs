@@ -6,9 +6,8 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, IssueState};
 use yepiao_store::owners::raiser::StatementKind;
 
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::base::statement::Statement;
 use crate::governance::issues::{
     HandlingRecord, IssueProgress, approval, decrypt_statement, find_public_issue, load_progress,

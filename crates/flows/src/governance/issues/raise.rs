@@ -6,10 +6,8 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState};
 use yepiao_store::owners::raiser::StatementKind;
 
-use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::base::statement::{DUPLICATE_CHECK_LIMIT, MAX_UNANSWERED, Statement};
 use crate::base::submission_limits::Submitter;
 use crate::base::{expiry, law, token};

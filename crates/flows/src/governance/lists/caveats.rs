@@ -4,9 +4,8 @@ use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::Purpose;
 
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::governance::lists::NamedList;
-use crate::{Context, Result};
 
 /// Lists the caveats of a recorded vote. Other consultations decide nothing, and have none.
 pub fn list(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Caveat>> {

@@ -3,8 +3,6 @@
 //! The signed result has a fixed wording, which counts them as responses by phone. The signed table
 //! marks each one, and the result's page and printouts add the sentence from this module.
 
-use std::collections::HashSet;
-
 use yepiao_assembly::list::Status;
 
 use crate::base::prelude::*;

@@ -1,16 +1,12 @@
 //! Owners' comments on a draft document. A comment is published only after it is answered, and
 //! without the owner's name.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::mention::Person;
 use yepiao_store::governance::named_list::{self, CommentRow};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::base::statement;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::{NamedList, lines, trace};

@@ -10,14 +10,11 @@ use yepiao_election::package::{Part, may_have_extent};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::{self, StoredListState};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
 use crate::base::limits::MAX_UNFINISHED_LISTS;
-use crate::base::prelude::*;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, trace};
-use crate::owners::rolls;
-use crate::voting::convening::{annexes, polls};
+use crate::voting::convening::annexes;
+use crate::voting::convening::prelude::*;
 
 const MAX_TITLE_LEN: usize = 100;
 /// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large

@@ -9,11 +9,9 @@ use yepiao_store::governance::list_end;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
 use yepiao_store::upkeep::erasure;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::clock;
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
-use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::lists::checked::CheckedResponses;
 use crate::governance::lists::disclosure::Tally;

@@ -3,23 +3,18 @@
 //!
 //! Each flat has its own paper form, so that neighbours cannot see each other's answers.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Purpose, Status, Way};
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::address;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::governance::lists::lines::{self, Evidence, NewLine, RankedLine};
 use crate::governance::lists::receipts::{self, IssuedReceipt};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, scans, trace};
-use crate::owners::rolls;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::balloting::doors::visits::check_signature;
+use crate::voting::convening::prelude::*;
 
 /// A voter as shown to canvassers. It says whether the voter has responded, but not the answers.
 pub struct Household {

@@ -4,10 +4,8 @@
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
+use crate::accounts::prelude::*;
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
 use crate::governance::board;
 use crate::governance::lists::signed_end::{self, StoredEnd};
 use crate::governance::lists::{self, NamedList, leaves, lines, table, trace};

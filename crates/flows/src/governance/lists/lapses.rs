@@ -1,14 +1,11 @@
 //! Previews how a new version of the roll would affect the running lists.
 
-use std::collections::BTreeSet;
-
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_election::roll::Roll;
 
-use crate::base::prelude::*;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, lines};
-use crate::owners::rolls;
+use crate::voting::convening::prelude::*;
 
 /// Counts the valid responses that would stop counting under `roll`. `holder_keys` contains the
 /// lookup keys of its right holders.

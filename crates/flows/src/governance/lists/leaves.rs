@@ -1,8 +1,6 @@
 //! Builds a list's Merkle tree leaves from its rows. Hashes are not stored while the list is open,
 //! so a row that was tampered with no longer matches the owner's receipt.
 
-use std::collections::{BTreeMap, HashMap};
-
 use rand_core::Rng as _;
 use yepiao_assembly::list::{Content, Question};
 use yepiao_election::evidence::list::{

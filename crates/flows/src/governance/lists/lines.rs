@@ -1,19 +1,14 @@
 //! Stores a list's responses (lines), and checks them against the roll to decide which ones count.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
-
 use yepiao_assembly::list::{
     self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way,
 };
-use yepiao_election::weight::Weight;
 use yepiao_store::accounts::account;
 use yepiao_store::governance::named_list::{self, CommentRow, LineRow};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
+use crate::accounts::prelude::*;
 use crate::base::files::room;
 use crate::base::limits::MAX_LINES_PER_VOTER;
-use crate::base::prelude::*;
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, leaves, steps, trace};
 use crate::owners::rolls::lookup;

@@ -27,22 +27,17 @@ pub mod table;
 pub mod trace;
 pub mod voters;
 
-use std::collections::HashSet;
-
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::disclosure::{Disclosure, HeadCount};
 use yepiao_assembly::list::{Content, Purpose, State, Totals};
 use yepiao_assembly::relay::Enterer;
-use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::list_share;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
 
-use crate::CommunityAccess;
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::governance::lists::signed_end::EndSummary;
 use crate::voting::convening::annexes;
 

@@ -3,10 +3,8 @@
 
 use yepiao_store::base::file::File;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
+use crate::accounts::prelude::*;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::governance::lists::{NamedList, steps, trace};
 
 fn file_owner(list: &NamedListId) -> Owner<'_> {

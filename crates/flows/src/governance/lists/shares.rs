@@ -4,8 +4,6 @@
 //! Shares saved before the vote closes are an estimate. Only shares saved after the vote has passed
 //! appear in the final table.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_assembly::agreed_shares::{FloorShare, Payer, group_by_floor, split, suggest_weight};
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
@@ -16,14 +14,11 @@ use yepiao_election::roll::UnitUse;
 use yepiao_election::weight::sum_parts;
 use yepiao_store::governance::list_share::{self, ListShares};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, table, trace};
 use crate::owners::masked_lists::SHORT_TEXT_BYTES;
-use crate::owners::rolls;
+use crate::voting::convening::prelude::*;
 
 const SUMMARY_COLUMN: &str = "list_shares.summary";
 const PAYERS_COLUMN: &str = "list_shares.payers";

@@ -1,15 +1,12 @@
 //! Signs a list's final tally. The tally commits to the counted responses and is retained after
 //! they are erased.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_assembly::list::{Purpose, Totals};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::evidence::digest_note;
 use yepiao_election::evidence::list::{
     End, EndState, LineHashes, Opening, Restore, Voter, Voters, build_tree,
 };
-use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board_mark;
 use yepiao_store::governance::list_end::{self, EndRow};

@@ -4,20 +4,19 @@ use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::{self, Purpose, State, Totals};
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_election::rules::RuleSet;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 
-use crate::accounts::audit::Action;
-use crate::accounts::{committee, communities, community_rules, relay};
-use crate::base::{clock, fields};
+use crate::Faults;
+use crate::accounts::prelude::*;
+use crate::accounts::{committee, community_rules, relay};
+use crate::base::clock;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::signed_end::{self, SignedCount};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, draft, ending, lines, table, trace};
 use crate::owners::rolls::{self, official_totals};
 use crate::voting::convening::polls::GAP_START;
-use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
 
 /// Returns the times at which a list opens and closes. For a draft, it assumes that the list is
 /// published now.

@@ -1,18 +1,13 @@
 //! The final table of a list, which is handed to the authorities. It is stored when the list is
 //! closed, and never changes.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::list::table::{TableRow, write_csv};
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_assembly::scope::add_to_title;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::lists::lines::{self, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, leaves, trace};

@@ -5,9 +5,7 @@ use serde_json::Value;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::message::set::Decision;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::owners::messages::{self, NewMessage, Topic};
 use crate::owners::{rolls, sms_holds};

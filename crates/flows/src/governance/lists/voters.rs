@@ -1,21 +1,17 @@
 //! The eligible voters of a list: the owners in its buildings and stairwells, according to one
 //! version of the roll.
 
-use std::collections::BTreeSet;
-
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::evidence::signers::{People, VoterIndex};
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::{Roll, masked_name};
-use yepiao_election::weight::Weight;
 use yepiao_store::owners::roll;
 
-use crate::base::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::owners::pass::Owner;
-use crate::owners::rolls;
 use crate::owners::rolls::lookup::{self, VoterCriteria};
+use crate::voting::convening::prelude::*;
 
 /// A voter of a list.
 #[derive(Default)]

@@ -5,9 +5,7 @@ use serde_json::{Value, json};
 use yepiao_assembly::meeting::{Attendee, Minutes, Resolution};
 use yepiao_election::evidence::file::Contents;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::board::{self, evidence};
 use crate::governance::meetings::minutes::{list_scans, open_scan};
 use crate::governance::meetings::{MINUTES_COLUMN, Meeting, load_meeting};

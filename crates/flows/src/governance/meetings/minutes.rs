@@ -6,12 +6,10 @@ use yepiao_assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, w
 use yepiao_store::base::file::File;
 use yepiao_store::governance::meeting::{self, MeetingState};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::{self, StoredTerm};
+use crate::accounts::prelude::*;
 use crate::base::fields::invalid_field;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::meetings::plan::MAX_AGENDA_ITEMS;
 use crate::governance::meetings::{

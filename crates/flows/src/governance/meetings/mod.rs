@@ -14,10 +14,8 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
 use yepiao_store::voting::count;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::{committee, communities};
-use crate::base::prelude::*;
+use crate::accounts::committee;
+use crate::accounts::prelude::*;
 use crate::governance::board::NewEntry;
 
 const PLAN_COLUMN: &str = "meetings.plan";

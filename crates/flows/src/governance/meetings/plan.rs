@@ -9,12 +9,10 @@ use yepiao_assembly::term::Term;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
+use crate::accounts::prelude::*;
 use crate::base::fields::invalid_field;
 use crate::base::limits::MAX_MEETINGS_PER_TERM;
-use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::meetings::{
     Meeting, PLAN_COLUMN, build_entry, find_first_day, load_law_and_date, load_term_in_office,

@@ -4,10 +4,8 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
 use yepiao_store::governance::petition;
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
 use crate::governance::petitions::Petition;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// The state of the answer to a petition.
 #[derive(Default)]

@@ -1,8 +1,6 @@
 //! A petition's own copy of the owners' phone numbers. The staff can edit the numbers on the roll,
 //! and could otherwise receive an owner's SMS code.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_assembly::spelling::address;
 use yepiao_store::governance::petition::{self, PhonesRow};
 

@@ -5,8 +5,6 @@
 //! So there is no secret link to lose or to forward by mistake, and staff cannot make somebody else
 //! the initiator.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::flat;
@@ -15,8 +13,7 @@ use yepiao_store::accounts::office::{self, Office};
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::lists::lines::{Evidence, RankedLine, load_ranked_responses};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{steps, trace};

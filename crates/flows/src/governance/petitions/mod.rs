@@ -31,14 +31,11 @@ pub mod tally;
 use yepiao_assembly::duties::Threshold;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_election::rules::Ruled;
-use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
-use yepiao_store::text_enum;
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::lists::{self, NamedList};
 
 const RULES_COLUMN: &str = "petitions.rules";

@@ -5,12 +5,10 @@ use std::net::IpAddr;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::{Content, Purpose, Way};
 use yepiao_assembly::petition::{PetitionKind, PetitionRules};
-use yepiao_election::weight::Weight;
 use yepiao_store::governance::petition::{self, PetitionRow};
 
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::base::law;
-use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
 use crate::governance::lists;
 use crate::governance::lists::lines::{Evidence, PetitionNote};

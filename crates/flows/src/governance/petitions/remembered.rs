@@ -4,8 +4,7 @@
 
 use yepiao_store::governance::petition;
 
-use crate::accounts::communities;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::petitions::initiator::{OPENING_PASS_DAYS, PASS_TTL};
 use crate::owners::pass;
 use crate::owners::remembered::{NewCookie, SEPARATOR};

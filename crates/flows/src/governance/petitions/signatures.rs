@@ -6,13 +6,10 @@
 //! petition and so might control it. In that case the initiator can re-enter the signature. It is
 //! then flagged, and cannot be withdrawn from a changed number again.
 
-use std::collections::HashSet;
-
 use rand_core::Rng as _;
 use yepiao_assembly::list::Way;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat::{self, CountedFlats};
-use yepiao_election::weight::Weight;
 use yepiao_store::governance::named_list;
 
 use crate::base::limits::MAX_LINES_PER_VOTER;

@@ -1,22 +1,17 @@
 //! The staff's view of petitions. Supervisors see all petitions with the signers' names. The
 //! committee sees only those that were submitted, without names.
 
-use std::collections::HashSet;
-
-use yepiao_election::weight::Weight;
 use yepiao_store::accounts::membership;
 use yepiao_store::governance::petition;
-use yepiao_store::ids::{CommunityId, NamedListId};
 
+use crate::Permission;
 use crate::accounts::offices;
-use crate::accounts::roles::Role;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::voters::{Electorate, sum_voters};
 use crate::governance::petitions::{self, Petition};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::Owner;
-use crate::owners::rolls;
-use crate::{CommunityAccess, Context, Permission, Refusal, Result};
+use crate::voting::convening::prelude::*;
 
 /// The result of comparing a petition's self-declared signatures with the newest roll.
 pub struct RollComparison {

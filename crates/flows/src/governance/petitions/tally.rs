@@ -1,7 +1,6 @@
 //! A petition's running totals. They are stored separately, so that displaying a petition does not
 //! require decrypting every signature.
 
-use yepiao_election::weight::Weight;
 use yepiao_store::governance::{named_list, petition};
 
 use crate::base::prelude::*;

@@ -7,10 +7,8 @@ use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
 use yepiao_store::upkeep::erasure;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::expiry::{ERASURE_NOTICE_DAYS, add_days};
-use crate::base::prelude::*;
 use crate::governance::petitions::supervision;
 use crate::voting::convening::annexes;
 

@@ -3,18 +3,14 @@
 //! They remain stored, but only users who may read the archived copy can download them. A file
 //! stays public if it is also attached to content that was not taken down.
 
-use std::collections::HashSet;
-
 use yepiao_election::package::Annex;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down;
 use yepiao_store::voting::poll;
 
-use crate::base::prelude::*;
 use crate::governance::{board, lists};
 use crate::voting::convening::annexes;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Returns the digests of all attachments referenced by board entries, polls and lists, except the
 /// polls and lists in `erased_ids`.

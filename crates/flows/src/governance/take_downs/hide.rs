@@ -15,8 +15,7 @@ use yepiao_store::governance::take_down::{Scope, Subject};
 use yepiao_store::governance::{meeting, named_list};
 
 use crate::accounts::access::IssueAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::board::{self, PostedEntry};
 use crate::governance::issues::handle;
 use crate::governance::lists::comments::{self, CommentAnswer};

@@ -1,16 +1,13 @@
 //! Lists take-downs for supervisors. The list uses only information that is still public, because
 //! every access to a copy has to be logged.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::board::EntryKind;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
 use yepiao_store::governance::{board, issue, named_list};
-use yepiao_store::ids::Id;
 
+use crate::accounts::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::governance::take_downs::{Mark, copies, undo};
-use crate::{CommunityAccess, Context, Result};
 
 /// The public name of an entry, a list, a petition or an issue.
 #[derive(Clone, Default)]

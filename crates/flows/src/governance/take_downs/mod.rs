@@ -12,18 +12,14 @@ mod hide;
 pub mod listing;
 pub mod undo;
 
-use std::collections::HashMap;
-
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package::Annex;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{self, Ground, Scope, Subject, TakeDownRow};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::{committee, relay};
 use crate::base::expiry::{LIST_RETENTION_YEARS, add_years};
-use crate::base::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::governance::lists::comments::CommentAnswer;
 use crate::governance::take_downs::copies::Original;

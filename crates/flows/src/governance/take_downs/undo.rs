@@ -11,12 +11,10 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::take_down::{self, Scope, Subject, TakeDownRow};
 use yepiao_store::governance::{board as board_rows, named_list};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::{committee, relay};
 use crate::base::expiry::add_days;
 use crate::base::limits::UNDO_TAKE_DOWN_DAYS;
-use crate::base::prelude::*;
 use crate::governance::take_downs::copies::{self, COPY_COLUMN, Original};
 use crate::governance::take_downs::hide::REMOVED_TEXT;
 use crate::governance::take_downs::list_in_effect;

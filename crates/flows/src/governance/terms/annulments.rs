@@ -3,13 +3,10 @@
 //! An annulment gives nobody access to the staff console, and an earlier committee does not return.
 //! Revoking it leaves the committee as if the order had never been recorded.
 
-use jiff::civil::Date;
 use yepiao_assembly::seats::Fact;
 use yepiao_assembly::term::{Member, Term};
 use yepiao_election::package::{AgendaItem, Scope};
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
-use yepiao_store::ids::{AccountId, BoardEntryId};
 use yepiao_store::voting::poll as poll_rows;
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
@@ -22,8 +19,7 @@ use crate::governance::terms::elections::{
 };
 use crate::governance::terms::events::{follow_seats, record_facts};
 use crate::governance::terms::{Announcement, post_announcement};
-use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 const TERM_ANNULLED: &str =
     "选举结果已被依法撤销，本届业主委员会的任期即日终止，委员在工作台的权限同时停止。";

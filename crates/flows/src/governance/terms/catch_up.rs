@@ -1,14 +1,11 @@
 //! Brings terms up to date with results that an earlier version did not fully apply.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::governance::term;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::upkeep::overview;
 
 use crate::accounts::committee::{StoredTerm, lock_current, suspension};
+use crate::base::prelude::*;
 use crate::governance::terms::apply_final_polls;
-use crate::{Context, Result};
 
 /// Lists the communities that need [`catch_up`].
 pub fn list_communities_behind(ctx: &mut Context<'_>) -> Result<Vec<CommunityId>> {

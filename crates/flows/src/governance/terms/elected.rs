@@ -2,13 +2,10 @@
 
 use yepiao_assembly::nomination::Sex;
 use yepiao_assembly::term::{Office, Standing};
-use yepiao_election::roll::UnitAddress;
-use zeroize::Zeroizing;
 
 use crate::accounts::committee;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// An elected person's details. Unknown values are `None`.
 #[derive(Default)]

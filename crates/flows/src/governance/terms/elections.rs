@@ -4,18 +4,14 @@
 //! Each poll is applied once. This includes polls that became final before the service stored
 //! terms.
 
-use jiff::civil::Date;
 use yepiao_assembly::seats::Fact;
 use yepiao_assembly::term::{Candidacy, Event, EventKind, Member, Term, add_years};
 use yepiao_election::package::Scope;
 use yepiao_election::rules::Formation;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::poll_step;
 
-use crate::accounts::audit::Action;
 use crate::accounts::committee::{
     StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current,
 };
@@ -24,10 +20,9 @@ use crate::governance::terms::events::record_facts;
 use crate::governance::terms::release_abandoned_seats;
 use crate::voting::convening::nominations;
 use crate::voting::convening::polls::signed_result::{ItemOutcome, Tie, Verdict};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting;
 use crate::voting::results::ties::{self, TieResult};
-use crate::{Context, Error, OptionExt, Result};
 
 /// An election's result, as counted under the poll's rule set. Candidates are indexes into the
 /// published list.

@@ -1,26 +1,21 @@
 //! Enters a committee that was elected outside this service, and changes a term's dates, offices
 //! and members' details.
 
-use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::term::proposal::{Change, Details, Settings, Typist};
 use yepiao_assembly::term::{EventKind, Member, Office, Standing, Term, add_years, notices};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::owners::roll;
 
-use crate::accounts::audit::Action;
 use crate::accounts::committee::{
     StoredTerm, guards, insert_term, load_law_and_today, lock_current, roles, sides,
 };
-use crate::base::fields;
+use crate::accounts::prelude::*;
 use crate::base::fields::MAX_NAME_LEN;
 use crate::governance::terms::events::{build_manual_event, convert_fault};
 use crate::governance::terms::proposals::{Submission, submit};
 use crate::governance::terms::{Announcement, post_announcement, sales};
 use crate::owners::claims;
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum number of seats, and of alternates.
 const MAX_SEATS: u16 = 25;

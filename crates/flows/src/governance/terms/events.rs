@@ -1,17 +1,14 @@
 //! Records membership changes, and carries out the effects of any change to the seats.
 
-use jiff::civil::Date;
 use yepiao_assembly::seats::{Effect, Fact, list_effects};
 use yepiao_assembly::term::proposal::Change;
 use yepiao_assembly::term::{Event, EventKind, Term, TermError, notices};
-use yepiao_store::ids::{AccountId, BoardEntryId};
 
-use crate::accounts::audit::Action;
 use crate::accounts::committee::suspension::{self, Annulment};
 use crate::accounts::committee::{StoredTerm, load_law_and_today, roles};
+use crate::accounts::prelude::*;
 use crate::governance::terms::proposals::{Submission, submit};
 use crate::governance::terms::{Announcement, post_announcement, sales};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 pub(super) fn convert_fault(error: TermError) -> Error {
     match error {

@@ -1,14 +1,11 @@
 //! Identifies the parties to a handover (交接), for the form that both sign and for outgoing staff.
 
-use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
 use yepiao_store::accounts::{account, audit, community, membership};
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::access::Caller;
 use crate::accounts::committee::{self, StoredTerm};
-use crate::voting::convening::polls;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// Maximum number of communities to search. Only operators and office staff work in more, and they
 /// keep access to the staff console after a handover.

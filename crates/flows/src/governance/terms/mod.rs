@@ -37,12 +37,11 @@ use yepiao_assembly::plan::Planner;
 use yepiao_election::rules::{DayUnit, Period};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board::find_correction;
-use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId};
 
 use crate::accounts::committee::load_law_and_today;
 use crate::accounts::community_rules;
+use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
-use crate::{Context, Error, Result, ResultExt as _};
 
 /// A notice about the committee.
 #[derive(Default)]

@@ -2,27 +2,23 @@
 //! of the next committee (换届).
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning};
 use yepiao_assembly::petition::PetitionKind;
 use yepiao_assembly::term::Office;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaMatter, Annex, Scope};
 use yepiao_election::rules::{RuleSet, widen_rules};
-use yepiao_store::accounts::community::Community;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::governance::petition;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_store::voting::poll;
 
+use crate::Faults;
 use crate::accounts::committee::{PollPurpose, StoredTerm, list_running_polls, load_law_and_today};
-use crate::accounts::{communities, community_rules};
-use crate::base::fields;
+use crate::accounts::community_rules;
+use crate::accounts::prelude::*;
 use crate::governance::duties;
 use crate::voting::convening::polls::{self, LockedPoll, NewItem, Poll, PollContent, VotingMethod};
 use crate::voting::results::next_vote;
-use crate::{CommunityAccess, Context, Faults, FieldError, Refusal, Result, ResultExt as _};
 
 /// The recall of one member.
 pub struct Recall {

@@ -15,20 +15,18 @@
 //! Demoting another chair needs the approval of a chair or the operator, whoever enters it, unless
 //! the committee has lapsed.
 
-use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::proposal::{Change, Proposal, Side};
 use yepiao_assembly::term::{EventKind, Member, Office, Term, add_years};
-use yepiao_store::ids::{AccountId, CommunityId};
 
-use crate::accounts::audit::Action;
+use crate::Permission;
 use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
+use crate::accounts::prelude::*;
 use crate::governance::terms::entry;
 use crate::governance::terms::events::{apply_event, apply_withdrawal, convert_fault};
-use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The outcome of submitting a manually entered change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,20 +2,17 @@
 //! has sold their flat.
 
 use jiff::ToSpan as _;
-use jiff::civil::Date;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
 use yepiao_assembly::term::{Event, EventKind, Member, Office};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::owners::roll;
 
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
+use crate::base::prelude::*;
 use crate::governance::terms::events::{apply_event, apply_withdrawal};
 use crate::owners::rolls::{self, Unit, holders};
-use crate::{Context, Result};
 
 /// For how many days after a member's sale the roll is checked for the seller's name.
 const SALE_CHECK_DAYS: i64 = 180;

@@ -2,7 +2,6 @@
 
 use yepiao_assembly::seats::{Fact, Tie};
 use yepiao_store::governance::term;
-use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 
 use crate::accounts::committee::{
     PollPurpose, StoredTerm, list_running_polls, load_law_and_today, lock_current,
@@ -10,9 +9,8 @@ use crate::accounts::committee::{
 use crate::governance::terms::elections::{count_tied_seats, find_final_time};
 use crate::governance::terms::events::record_facts;
 use crate::governance::terms::{Announcement, post_announcement};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::ties;
-use crate::{Context, Refusal, Result};
 
 /// Turns the tied seats into ordinary vacancies. The owners are told, because the chair alone can
 /// record that a candidate has dropped out.

@@ -3,8 +3,7 @@
 use yepiao_store::accounts::{account, audit};
 use yepiao_store::owners::claim;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 /// How many of an owner's newest claims are searched.
 const MAX_CLAIMS: i64 = 50;

@@ -8,10 +8,9 @@ use yepiao_store::owners::enrolment::{self, Way};
 use yepiao_store::owners::roll;
 use yepiao_store::upkeep::erasure;
 
-use crate::accounts::audit;
 use crate::accounts::events::{self, EventType};
+use crate::accounts::prelude::*;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::owners::claims::{PersonalData, check_undecided, count_flats, erase, photo};
 use crate::owners::identity_checks::{self, VALID_FOR};
 use crate::owners::rolls;

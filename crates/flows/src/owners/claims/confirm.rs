@@ -9,10 +9,8 @@ use yepiao_election::roll::{AreaBasis, UnitUse};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
 use yepiao_store::owners::{enrolment, roll_contact};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::files;
-use crate::base::prelude::*;
 use crate::owners::claims::review::{address, get, load_undecided_claim, save_decision};
 use crate::owners::claims::{PersonalData, RETENTION, late};
 use crate::owners::messages;

@@ -9,8 +9,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::{check_request, enrolment, identity_check};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::claims::{PersonalData, Proof, own};
 use crate::owners::pass;
 use crate::owners::remembered::{MAX_OWNERS, NewCookie, SEPARATOR};

@@ -1,7 +1,6 @@
 //! Handles claims that are confirmed after a poll's roll was frozen.
 
 use yepiao_assembly::spelling::name;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::poll;
 

@@ -43,10 +43,9 @@ use yepiao_store::owners::claim::{self, Basis, Claim, ClaimStatus, NewClaim};
 use yepiao_store::owners::enrolment::Way;
 use yepiao_store::owners::identity_check;
 
-use crate::accounts::audit;
 use crate::accounts::events::{self, EventType};
+use crate::accounts::prelude::*;
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
 use crate::base::{expiry, token};
 use crate::owners::claimed_identity::ClaimedIdentity;

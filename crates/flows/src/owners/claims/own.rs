@@ -1,7 +1,6 @@
 //! Lets claimants look up their claims, either on My Home or with a code sent to the phone number
 //! that they gave. Neither method searches the roll's flats.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use jiff::civil::DateTime;

@@ -8,11 +8,9 @@ use yepiao_store::base::file::File;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::owners::enrolment::{self, Way};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::expiry::{PHOTO_RETENTION_DAYS, add_days};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::owners::claims::{MAX_PENDING_CLAIMS, changes, check_undecided, count_flats};
 
 fn to_folder(claim: &ClaimId) -> String {

@@ -6,11 +6,9 @@ use yepiao_store::base::file::File;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
 use yepiao_store::owners::enrolment;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::events::{self, EventType};
+use crate::accounts::prelude::*;
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::owners::claims::{PersonalData, RETENTION, photo};
 use crate::owners::rolls::{self, UnitContent, amend};
 use crate::owners::{identity_checks, messages};

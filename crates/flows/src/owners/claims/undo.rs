@@ -3,9 +3,7 @@
 use yepiao_assembly::roll_import::UNKNOWN_OWNER;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::claims::review::{get, reject};
 use crate::owners::claims::{PersonalData, late};
 use crate::owners::phone_changes::Cause;

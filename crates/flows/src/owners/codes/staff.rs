@@ -13,10 +13,8 @@ use yepiao_store::accounts::{account, company_staff, membership, office};
 use yepiao_store::owners::code::{self, RateLimit};
 
 use super::{CODE_TTL, MAX_ATTEMPTS, MIN_INTERVAL, generate_code};
-use crate::accounts::audit::{self, Action};
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::accounts::second_factor::{self, CodeRecipient, EnteredCode};
-use crate::base::prelude::*;
 use crate::owners::sms_budget::{self, Share};
 
 /// Limits the codes from one account to one phone. Carriers would drop any further codes.

@@ -6,18 +6,13 @@
 
 pub mod requests;
 
-use std::collections::HashMap;
-
 use yepiao_election::channels::approval::Method;
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 use yepiao_store::owners::{check_request, roll};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::history::Histories;
+use crate::accounts::prelude::*;
 use crate::base::expiry;
-use crate::base::prelude::*;
-use crate::base::vault::StorageLocation;
 use crate::owners::pass::Owner;
 use crate::owners::rolls::{Unit, voting_names};
 

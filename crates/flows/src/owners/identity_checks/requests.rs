@@ -10,7 +10,6 @@ use yepiao_assembly::roll_import::typed;
 use yepiao_store::owners::check_request::{self, CheckRequest};
 
 use crate::base::prelude::*;
-use crate::base::vault::StorageLocation;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::{self, IssuedPass, Owner};
 use crate::owners::{claims, remembered};

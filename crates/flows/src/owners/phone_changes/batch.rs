@@ -1,8 +1,6 @@
 //! Applies phone number updates to a few hundred right holders at a time, because one import can
 //! change every number in a community.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_store::owners::roll_contact::{self, Contact};
 
 use crate::base::prelude::*;

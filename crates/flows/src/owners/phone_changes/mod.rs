@@ -14,14 +14,11 @@ mod history;
 pub mod notices;
 pub mod removal;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use yepiao_store::owners::roll_contact::{self, Contact};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::phone_changes::batch::{Batch, Outcome};
 use crate::owners::phone_changes::history::History;
 use crate::owners::rolls::contact::{BATCH_SIZE, GivenNumbers, GivenPhones, Phones};

@@ -5,8 +5,6 @@
 //! does not block all notices. Whole-roll changes are counted separately from single-flat changes,
 //! and recently entered numbers, which staff could invent, separately from older ones.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::message::set::Alert;
 use yepiao_store::owners::code::{self, RateLimit};
 

@@ -2,8 +2,7 @@
 
 use yepiao_store::owners::roll_unit;
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::pass::Owner;
 use crate::owners::phone_changes::batch::{Batch, Outcome};
 use crate::owners::phone_changes::{Cause, PhoneUpdate, notices};

@@ -6,9 +6,7 @@ use yepiao_election::jcs::to_jcs;
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_unit;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};

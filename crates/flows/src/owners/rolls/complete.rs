@@ -1,16 +1,13 @@
 //! Ends an import: its rows become a version of the roll, or it is discarded. In both cases the
 //! uploaded file and all manual corrections are deleted.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
-
 use yepiao_assembly::roll_import::{ImportedHolder, Preview};
-use yepiao_election::roll::{Counting, UnitAddress};
+use yepiao_election::roll::Counting;
 use yepiao_store::StoreError;
-use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_import};
 
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::program_tokens;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
@@ -23,7 +20,6 @@ use crate::owners::rolls::import::ImportDraft;
 use crate::owners::rolls::kept::{KeptUnit, carry_changes};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::owners::rolls::{omitted, token_limits};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// A checked import, ready to become a version.
 pub struct CheckedImport {

@@ -2,8 +2,6 @@
 //! those that the holder provided and staff verified. Only [`crate::owners::phone_changes`] writes
 //! them.
 
-use std::collections::{BTreeMap, HashMap};
-
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_store::owners::roll_contact::{self, Contact};
 

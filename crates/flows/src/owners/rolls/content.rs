@@ -1,7 +1,5 @@
 //! The encrypted content of a unit, which is all of its data except the address.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{
     AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitUse,
@@ -9,7 +7,7 @@ use yepiao_election::roll::{
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 
 use crate::base::prelude::*;
-use crate::base::vault::{StorageLocation, Vault};
+use crate::base::vault::Vault;
 
 const CONTENT_COLUMN: &str = "roll_units.content";
 

@@ -6,9 +6,8 @@ use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::Holding;
 use yepiao_store::owners::roll_unit;
 
-use crate::CommunityAccess;
 use crate::accounts::committee;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend, apply_change, find_unit};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};

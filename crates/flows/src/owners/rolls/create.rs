@@ -7,13 +7,11 @@
 //!
 //! An amendment takes the same steps, but with only [a part](Extent::Part) of the roll.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use rand_core::Rng as _;
 use yepiao_assembly::english::english_flat;
 use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitUse};
-use yepiao_election::weight::Weight;
 use yepiao_store::StoreError;
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_lookup, roll_unit};

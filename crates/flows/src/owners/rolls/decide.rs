@@ -4,10 +4,8 @@ use serde_json::Value;
 use yepiao_assembly::roll_import::{self, Decision, Field, Mapping};
 use yepiao_store::owners::roll_import as stored_import;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::limits::{MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS};
-use crate::base::prelude::*;
 use crate::owners::rolls::decide_batch;
 use crate::owners::rolls::import::{DECISIONS_COLUMN, ImportDraft, RecordedDecision};
 

@@ -5,17 +5,13 @@
 //! Undoing by prefix reverts the whole batch; undoing by full id reverts one row. Earlier decisions
 //! are kept and apply again after an undo.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde_json::Value;
 use yepiao_assembly::roll_import::{
     self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning,
 };
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::limits::MAX_IMPORT_DECISIONS;
-use crate::base::prelude::*;
 use crate::owners::rolls::decide::{DecisionOrigin, NewDecision, check_capacity, save_decisions};
 use crate::owners::rolls::import::{ImportDraft, RecordedDecision};
 

@@ -1,8 +1,6 @@
 //! Deletes data that were used only by erased versions of a roll. Other data must stay, because an
 //! unchanged unit's row belongs to several versions, and the phone numbers belong to all versions.
 
-use std::collections::{BTreeSet, HashSet};
-
 use yepiao_store::owners::{roll, roll_contact, roll_namesake, roll_unit};
 use yepiao_store::upkeep::erasure;
 

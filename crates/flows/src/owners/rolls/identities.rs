@@ -1,7 +1,5 @@
 //! Keeps owners' identities when a file without ID numbers replaces the roll.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::spelling::name;
 
 use crate::base::prelude::*;

@@ -7,10 +7,8 @@ use yepiao_assembly::roll_import::{
 use yepiao_election::roll::Counting;
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, community_rules};
-use crate::base::prelude::*;
+use crate::accounts::community_rules;
+use crate::accounts::prelude::*;
 
 /// Column in which the file's cells are encrypted.
 pub(super) const CELLS_COLUMN: &str = "roll_imports.cells";

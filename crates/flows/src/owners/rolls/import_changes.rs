@@ -4,17 +4,15 @@
 //! for the following pages. It is only advice, because completing an import computes everything
 //! again.
 
-use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
 use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{Change, Counting};
 use yepiao_store::accounts::audit;
 
-use crate::CommunityAccess;
+use crate::accounts::prelude::*;
 use crate::accounts::program_tokens;
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
 use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_phones};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;

@@ -5,8 +5,6 @@
 //! it was before a change, the file is out of date and the roll keeps its own. Any other value is
 //! news, such as a sale. A missing name is not a value, so it never replaces one.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-
 use yepiao_assembly::english::english_flat;
 use yepiao_store::owners::{roll, roll_unit};
 

@@ -9,25 +9,23 @@
 //! The index only selects which units to decrypt. Consultations are always counted against the
 //! whole roll, which is checked against its digest.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_assembly::term::ownership::Holder;
 use yepiao_election::package::{Part, extent_covers};
-use yepiao_election::roll::{DeveloperHolding, Roll, UnitAddress, UnitUse};
+use yepiao_election::roll::{DeveloperHolding, Roll, UnitUse};
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, OwnerId, RollId, UnitId};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_lookup::{self, Lookup};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use yepiao_store::upkeep::known_key::{self, LOOKUP_PREFIX};
 
+use crate::Faults;
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::version::{compute_holder_keys, latest, load_part};
-use crate::{Context, Error, Faults, Result, ResultExt as _};
 
 /// A placeholder for the developer's voter key, which varies with the version and the scope.
 const DEVELOPER: &str = "developer";

@@ -13,11 +13,10 @@ use yepiao_election::weight::SquareMetres;
 pub use yepiao_store::owners::official_totals::OfficialTotals;
 use yepiao_store::owners::{official_totals, roll};
 
-use crate::accounts::audit::{self, Action};
+use crate::Explanation;
 use crate::accounts::committee::guards;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::rolls::version::{Version, latest, lock_latest_version, read_totals};
-use crate::{CommunityAccess, Explanation};
 
 /// Official documents often round the total, so a difference below 1 m² is ignored.
 const AREA_ROUNDING: u64 = 100;

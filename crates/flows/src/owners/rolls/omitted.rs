@@ -4,8 +4,6 @@
 //! added since, such as an ID number or a death, and nobody reviews its nightly import. As in a
 //! [`PUT`](super::sync), an omitted value therefore stays as it is.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_assembly::roll_import::{Field, Preview, Repair};
 
 use crate::base::prelude::*;

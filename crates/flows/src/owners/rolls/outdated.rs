@@ -4,8 +4,6 @@
 //! that data shows a flat as it was before a registration or a change by staff, it is out of date.
 //! Any other data is news, such as a sale.
 
-use std::collections::HashMap;
-
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use yepiao_store::owners::{claim, roll};
 

@@ -4,18 +4,15 @@
 //! Units belong to one voter only if they have exactly the same right holders, so such voters stay
 //! separate. Staff must check each case, and either record why this is correct or correct the roll.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use yepiao_election::roll::{Finding, MaskedVoter, masked_name};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_overlap::{self, OverlapDecisionRow};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::owners::masked_lists::ROLL_LOADS;
 use crate::owners::rolls::version::{self, StoredRoll};
 

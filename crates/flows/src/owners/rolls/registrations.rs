@@ -1,7 +1,5 @@
 //! The owners that claims and corrections put on the roll.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_store::owners::claim::{self, Claim};

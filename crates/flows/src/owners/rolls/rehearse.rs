@@ -1,18 +1,15 @@
 //! Builds the roll of a rehearsal. It has the real roll's flats, areas and shared ownership, but
 //! fictional owners.
 
-use std::collections::HashMap;
-
 use yepiao_election::roll::{Identity, IdentityKind};
-use yepiao_store::ids::OwnerId;
 use yepiao_store::owners::roll::RollOrigin;
 
+use crate::accounts::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::owners::rolls::create::{NewVersion, RemovalLimit, create_version};
 use crate::owners::rolls::version::Version;
-use crate::{CommunityAccess, Context, Result};
 
 /// The ten Heavenly Stems (天干). They are placeholders for unnamed people, and very rare as
 /// surnames.

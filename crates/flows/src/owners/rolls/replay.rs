@@ -1,18 +1,15 @@
 //! Rebuilds the roll as it would be with all its amendments, but without its later imports.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_election::package::{Part, extent_covers};
-use yepiao_election::roll::{Counting, UnitAddress};
-use yepiao_store::ids::RollId;
+use yepiao_election::roll::Counting;
 use yepiao_store::owners::roll::{self, RollOrigin};
 use yepiao_store::owners::{claim, roll_unit};
 
+use crate::accounts::prelude::*;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::{NewVersion, NextVersion, RemovalLimit, prepare_version};
 use crate::owners::rolls::version::{Version, latest};
-use crate::{CommunityAccess, Context, Result};
 
 /// Units by their sort key.
 type Units = BTreeMap<String, Unit>;

@@ -9,11 +9,9 @@ use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{claim, roll};
 use yepiao_store::voting::poll;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::base::expiry;
 use crate::base::files::room::{self, Allowance};
-use crate::base::prelude::*;
 use crate::owners::phone_changes::{Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;

@@ -4,8 +4,6 @@
 //! A lookup may guess, because a name or a document is checked afterwards. A write may not: it
 //! changes a flat only if the address is certain, and adds one only if no listed flat is similar.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
-
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::roll_import::{Preview, is_implausible_address};
 use yepiao_assembly::spelling::address::{self, Site};

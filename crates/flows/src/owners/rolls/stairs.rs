@@ -1,12 +1,9 @@
 //! Lists the newest roll's stairwells and their voters, so that staff can choose a poll's scope.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::checked_sum;
 
+use crate::accounts::prelude::*;
 use crate::owners::rolls::version;
-use crate::{CommunityAccess, Context, Result};
 
 /// The voting units in one stairwell. A building without stairwells has a single unnamed entry.
 #[derive(Default)]

@@ -1,11 +1,9 @@
 //! Detects changes of ownership between two roll versions. These redirect a flat's codes to another
 //! holder's phone, even if no stored number changes.
 
-use std::collections::{BTreeMap, HashSet};
-
 use yepiao_election::roll::UnitUse;
-use yepiao_store::ids::{CommunityId, OwnerId};
 
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
 use crate::owners::phone_changes::{Arrival, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;

@@ -8,8 +8,7 @@ use yepiao_assembly::roll_import::single::OwnerCells;
 use yepiao_assembly::roll_import::{RowCode, typed};
 use yepiao_store::owners::{roll, roll_unit};
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::phone_changes::{self, Cause, NumberChange};
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};

@@ -6,8 +6,6 @@
 //! Every change locks the roll, which runs [`check_no_poll_is_running`], and is computed by
 //! `prepare_change`, which runs [`check_change`].
 
-use std::collections::HashSet;
-
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::Member;

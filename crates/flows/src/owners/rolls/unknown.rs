@@ -4,8 +4,6 @@
 //! The roll's format requires a name, so these units have a placeholder instead. Its mask, `待**`,
 //! is covered by the roll's digests and stays in the record. People are shown [`LABEL`].
 
-use std::collections::HashSet;
-
 use yepiao_election::roll::{self, Change, MaskedRoll, Roll, Voter};
 use yepiao_store::owners::roll_unit;
 

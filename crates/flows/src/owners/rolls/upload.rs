@@ -6,14 +6,13 @@ use yepiao_assembly::roll_import::{
 };
 use yepiao_store::owners::roll_import::{self as stored_import, Import, ImportStatus};
 
-use crate::accounts::audit::{self, Action};
+use crate::Explanation;
+use crate::accounts::prelude::*;
 use crate::base::files::room::{self, Allowance};
-use crate::base::prelude::*;
 use crate::owners::rolls::import::{
     CELLS_COLUMN, DECISIONS_COLUMN, MAPPING_COLUMN, counting_rule_and_today,
 };
 use crate::owners::rolls::version::latest;
-use crate::{CommunityAccess, Explanation};
 
 const MAX_OPEN_IMPORTS: usize = 20;
 /// An API token stops sooner, so that it cannot keep staff from starting an import.

@@ -1,6 +1,5 @@
 //! Lists and loads versions of the roll.
 
-use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use yepiao_assembly::roll_import::typed;
@@ -8,7 +7,6 @@ use yepiao_assembly::spelling::name;
 use yepiao_election::jcs::to_jcs;
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::{Change, HolderRow, MaskedRoll, Roll, SALT_BYTES};
-use yepiao_election::weight::Weight;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::community;
 pub use yepiao_store::owners::roll::Version;

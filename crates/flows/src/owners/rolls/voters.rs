@@ -1,7 +1,6 @@
 //! Lists a roll version's voters and changes for staff. Both lists are cached between page
 //! requests.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
 use yepiao_election::roll::{Change, MaskedVoter};

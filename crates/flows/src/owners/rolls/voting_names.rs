@@ -1,7 +1,5 @@
 //! The names of the people who may vote for a unit, and how they differ between versions.
 
-use std::collections::HashMap;
-
 use yepiao_election::roll::DeveloperHolding;
 use yepiao_store::owners::{roll, roll_unit};
 

@@ -2,11 +2,9 @@
 //! does not ask again.
 
 use yepiao_assembly::roll_import::{Estate, Field, WordMeaning};
-use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_word::{self, WordReplacement};
 
-use crate::accounts::audit::{self, Action};
-use crate::{CommunityAccess, Context, OptionExt, Result};
+use crate::accounts::prelude::*;
 
 /// Maximum number of saved word replacements per community. Further replacements apply only to the
 /// current file.

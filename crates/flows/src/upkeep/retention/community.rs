@@ -1,19 +1,15 @@
 //! Erases a whole community that stops using the service. This is available only from the command
 //! line.
 
-use std::collections::BTreeSet;
-
 use yepiao_store as store;
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{
     account, community, invitation, membership, office, program_token, session,
 };
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::upkeep::{erasure, wipe};
 use yepiao_store::voting::poll;
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 
 /// The result of a request to erase a community.
 #[derive(Debug)]

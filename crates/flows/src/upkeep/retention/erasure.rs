@@ -8,12 +8,9 @@
 //! A petition's erasure is announced like that of any list, but only to supervisors, and it is not
 //! logged.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
-
 use yepiao_assembly::list::Purpose;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::{community, known_browser, staff_code};
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
 use yepiao_store::owners::{claim, code, roll, roll_import};
 pub use yepiao_store::upkeep::erasure::Kind;
@@ -21,14 +18,12 @@ use yepiao_store::upkeep::erasure::{self, Erasure};
 use yepiao_store::upkeep::{task, wipe};
 use yepiao_store::voting::{poll, voter};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
+use crate::accounts::prelude::*;
 use crate::accounts::{community_rules, idempotency, sign_in_log};
 use crate::base::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
     add_days, add_years,
 };
-use crate::base::prelude::*;
 use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
 use crate::owners::{claims, codes, identity_checks, rolls};

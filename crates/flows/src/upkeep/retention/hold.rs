@@ -4,9 +4,7 @@
 use yepiao_store::accounts::community;
 use yepiao_store::upkeep::erasure::{self, LegalHold};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::governance::petitions::supervision;
 use crate::upkeep::retention::erasure::process_erasures;
 

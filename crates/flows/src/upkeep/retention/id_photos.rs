@@ -1,13 +1,10 @@
 //! Decides when the photos of registrations are erased.
 
-use std::collections::{BTreeSet, HashSet};
-
 use yepiao_store::owners::enrolment;
 use yepiao_store::voting::poll_step;
 
 use crate::base::expiry::{CLAIM_RETENTION_DAYS, add_days};
-use crate::base::prelude::*;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// Lists the registrations whose photos are due. One that has opened a ballot is evidence for as
 /// long as owners can sue over that poll.

@@ -1,15 +1,13 @@
 //! Decides who may read a poll's record. Some time after the poll ends, access is limited to the
 //! community's staff and owners.
 
-use yepiao_store::ids::{CommunityId, PollId, UnitId};
 use yepiao_store::owners::roll_unit;
 use yepiao_store::upkeep::erasure;
 
+use crate::Permission;
 use crate::accounts::access::{self, Caller};
-use crate::accounts::audit::{self, Action};
 use crate::owners::pass;
-use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Error, Permission, Refusal, Result};
+use crate::voting::convening::prelude::*;
 
 /// Who may download a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,8 +1,6 @@
 //! Finds the attachments that are no longer referenced by any poll, named list, board entry or copy
 //! of something taken down.
 
-use std::collections::HashSet;
-
 use crate::base::limits::UNUSED_ANNEX_DAYS;
 use crate::base::prelude::*;
 use crate::governance::take_downs::files;

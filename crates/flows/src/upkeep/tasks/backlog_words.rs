@@ -1,8 +1,6 @@
 //! The task wording and target screen for each kind of backlog.
 
-use yepiao_election::language::Text;
-
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::task::{

@@ -3,35 +3,30 @@
 //! A subdistrict office may ask this for 200 communities at once, so it uses only database counts
 //! and loads no roll or package.
 
-use yepiao_assembly::course::{Actor, LegalPeriod, Phase};
+use yepiao_assembly::course::{Actor, LegalPeriod};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::plan::Stage;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::erasure;
 use yepiao_store::upkeep::task::{self, ClaimKinds};
 use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
-use yepiao_store::{TimeDelta, Timestamp, text_enum};
 
-use crate::accounts::access::{self, Caller, CommunityAccess};
-use crate::accounts::roles::{Permission, Role};
-use crate::accounts::{committee, communities, warnings};
+use crate::accounts::access::{self, Caller};
+use crate::accounts::roles::Permission;
+use crate::accounts::{committee, warnings};
 use crate::base::law;
 use crate::governance::duties::{self, OpenDuty};
-use crate::owners::{rolls, sms_health};
+use crate::owners::sms_health;
 use crate::upkeep::retention;
 use crate::voting::balloting::casting::requests;
 use crate::voting::balloting::doors::{register, visits};
 use crate::voting::balloting::enrolments::queue;
 use crate::voting::balloting::paper::closing;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::guidance::obligations::{Obligations, try_opening};
 use crate::voting::reports::notices::PostingStatus;
 use crate::voting::results::ties;
-use crate::{Context, Refusal, Result};
 
 /// Maximum number of polls per community.
 const MAX_POLLS_PER_COMMUNITY: i64 = 200;

@@ -1,13 +1,10 @@
 //! Finds the board entries that tell the owners about a change to a poll.
 
 use yepiao_assembly::board::Content;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::task as rows;
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::{PollChange, PollNews};
-use crate::{Context, Result};
 
 pub(super) struct BoardNotice {
     pub(super) number: u32,

@@ -1,18 +1,14 @@
 //! Follow-up tasks after a public poll is cancelled, while its notices are still posted and owners
 //! still have their slips.
 
-use std::collections::HashSet;
-
-use yepiao_store::TimeDelta;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::upkeep::task::{self as rows, Cancellation};
 
+use crate::accounts::prelude::*;
 use crate::governance::board::PollChange;
 use crate::upkeep::tasks::BacklogKind;
 use crate::upkeep::tasks::board_notices::list_notices;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
-use crate::{CommunityAccess, Context, Result};
 
 /// How many days a cancellation's tasks are shown. They expire because staff may have notified the
 /// owners on paper, which the service cannot detect.

@@ -1,13 +1,10 @@
 //! The tasks to verify who submitted a nomination form, and to check a candidate who no longer
 //! matches the roll or has dropped out.
 
-use yepiao_assembly::course::Phase;
-
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::voting::convening::nominations::{self, DoubtedCandidate};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 const CHECK_FORMS: Template = Template {
     kind: TaskKind::Todo(Todo::CheckForms),

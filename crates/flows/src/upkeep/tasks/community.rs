@@ -1,19 +1,16 @@
 //! Tasks about a community's staff, roll, issues, lists and data. Poll tasks and legal duties are
 //! in other modules.
 
-use jiff::civil::Date;
 use yepiao_assembly::board::Balance;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::draft::spoken;
-use yepiao_election::language::Text;
 use yepiao_store::TextEnum as _;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::issue::IssueState;
 use yepiao_store::upkeep::overview::{self, IssueBacklog};
 use yepiao_store::upkeep::task::{Cancellation, ClaimKinds};
 
-use crate::accounts::roles::Role;
-use crate::accounts::{committee, communities};
+use crate::Permission;
+use crate::accounts::committee;
+use crate::accounts::prelude::*;
 use crate::governance::board::{self, MismatchedAccounts};
 use crate::owners::claims;
 use crate::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
@@ -22,7 +19,6 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::upkeep::tasks::{cancellations, days, place};
 use crate::voting::balloting::enrolments::{queue, review};
-use crate::{CommunityAccess, Context, Permission, Result};
 
 const REHEARSE: Template = Template {
     kind: TaskKind::Todo(Todo::Rehearsal),

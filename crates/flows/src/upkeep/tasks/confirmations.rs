@@ -1,16 +1,11 @@
 //! The task of confirming who is behind a colleague's account.
 
-use std::collections::BTreeSet;
-
-use yepiao_election::language::Text;
-
-use crate::accounts::roles::Role;
+use crate::Permission;
 use crate::accounts::two_people::Person;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::staffing::{self, StaffQuestion, StaffQuestionKind};
-use crate::{CommunityAccess, Context, Permission, Result};
 
 const MAX_NAMES: usize = 3;
 

@@ -1,9 +1,9 @@
 //! Date arithmetic and formatting for the task list.
 
-use jiff::civil::Date;
 use yepiao_assembly::english::english_date;
-use yepiao_election::language::Text;
 use yepiao_election::rules::{Calendar, Period};
+
+use crate::base::prelude::*;
 
 /// Counts the days between two dates. The result is negative if `to` is earlier.
 pub(super) fn count_days(from: Date, to: Date) -> i64 {

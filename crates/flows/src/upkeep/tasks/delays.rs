@@ -5,8 +5,7 @@ use crate::governance::board::PollChange;
 use crate::upkeep::tasks::board_notices::list_notices;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 const POST_DELAY: Template = Template {
     kind: TaskKind::Todo(Todo::PostDelay),

@@ -1,11 +1,7 @@
 //! A poll's door-to-door tasks: delivering slips and reminding voters.
 
-use yepiao_assembly::course::Phase;
-use yepiao_election::language::Text;
 use yepiao_election::outcome::least_participation;
-use yepiao_election::weight::Weight;
 
-use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::backlogs::{BacklogKind, count_undelivered_slips};
 use crate::upkeep::tasks::days::count_days;
@@ -17,9 +13,8 @@ use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::casting::request_states;
 use crate::voting::balloting::casting::turnout::{self, Turnout};
 use crate::voting::balloting::team;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 use crate::voting::guidance::timeline::VotingProgress;
-use crate::{Context, Result};
 
 /// How many days before the last day of voting to suggest an extension, if turnout is below two
 /// thirds.

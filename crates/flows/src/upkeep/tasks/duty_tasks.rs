@@ -2,14 +2,13 @@
 
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Term;
-use yepiao_store::ids::PollId;
 
 use crate::accounts::committee::StoredTerm;
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::task::Task;
 use crate::upkeep::tasks::term::describe_invitation;
 use crate::upkeep::tasks::{describe_duty, polls, repeats, term_words};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The data that duty tasks depend on. Callers load it, so that the overview can do so in bulk.
 pub(super) struct DutyFacts<'f> {

@@ -1,9 +1,8 @@
 //! The task wording and target screen for each legal duty.
 
 use yepiao_assembly::duties::Duty;
-use yepiao_election::language::Text;
 
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Wording};
 
 /// The button of a duty that is done outside the service.

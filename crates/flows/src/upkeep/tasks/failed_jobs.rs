@@ -1,16 +1,9 @@
 //! The tasks about background jobs that have failed.
 
-use yepiao_assembly::course::Phase;
-use yepiao_election::language::Text;
-use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{CommunityId, PollId};
-
-use crate::accounts::roles::Role;
 use crate::upkeep::failed_jobs::Job;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Wording};
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// Tellers are often alone at the computer when a count fails.
 const ROLES: &[Role] = &[Role::Chair, Role::Member, Role::Teller];

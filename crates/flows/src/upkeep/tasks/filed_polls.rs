@@ -2,7 +2,6 @@
 //! on what it left undecided.
 
 use yepiao_assembly::notice::Kind;
-use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::task::{self, Filed};
 
 use crate::accounts::committee::StoredTerm;
@@ -11,10 +10,9 @@ use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::polls::{describe_correction, describe_notices};
 use crate::upkeep::tasks::repeats::{self, FOLLOW_UP_DAYS};
 use crate::upkeep::tasks::task::Task;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices;
 use crate::voting::results::ties;
-use crate::{CommunityAccess, Context, Result};
 
 pub(super) fn list_tasks(
     ctx: &mut Context<'_>,

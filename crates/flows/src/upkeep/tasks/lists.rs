@@ -1,18 +1,14 @@
 //! The tasks of the named lists that are near or past their deadline.
 
-use jiff::civil::Date;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::upkeep::task as rows;
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::upkeep::tasks::BacklogKind;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::running::RunningList;
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
-use crate::{Context, Result};
 
 /// How long a list's result is shown as a task.
 const RESULT_TASK_TTL: TimeDelta = TimeDelta::days(7);

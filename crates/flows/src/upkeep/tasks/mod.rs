@@ -46,23 +46,20 @@ mod term_words;
 
 pub use backlogs::BacklogKind;
 pub use duty_words::label_duty;
-use jiff::civil::Date;
 pub use polls::find_filing_deadline;
 pub(crate) use running::count_stages;
 pub use running::{RunningList, RunningMeeting, RunningPoll};
 pub(crate) use summary::{CommunityFacts, summarize_tasks};
 pub use task::{Area, Task, Urgency};
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
-use yepiao_election::language::Text;
+use yepiao_store::TextEnum as _;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::governance::meeting::{self, MeetingState};
-use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_store::upkeep::task as rows;
-use yepiao_store::{TextEnum as _, Timestamp};
 
+use crate::Permission;
 use crate::accounts::committee::{self, StoredTerm};
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::governance::duties::{self, OpenDuty};
 use crate::governance::meetings;
 use crate::owners::sms_health;
@@ -72,7 +69,6 @@ use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::convening::polls::propose_voting_year;
 use crate::voting::guidance::timeline::load_voting_progress;
-use crate::{CommunityAccess, Context, Permission, Result};
 
 /// Maximum number of completed duties to list.
 const MAX_DONE: i64 = 20;

@@ -1,20 +1,17 @@
 //! The task for a poll's next step. Until the step can be taken, its missing prerequisites are
 //! listed instead.
 
-use jiff::civil::Date;
 use yepiao_assembly::caveat::Caveat;
-use yepiao_assembly::course::{CourseRefusal, LegalPeriod, Phase};
+use yepiao_assembly::course::{CourseRefusal, LegalPeriod};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::english::describe_deadline;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::plan::Planner;
-use yepiao_election::language::Text;
 use yepiao_election::package::Scope;
 use yepiao_store::accounts::membership;
 use yepiao_store::voting::poll_step::StepAction;
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::accounts::roles::Role;
+use crate::Permission;
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::candidates::find_empty_list_task;
@@ -27,13 +24,12 @@ use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words, roll, term};
 use crate::voting::balloting::team::{self, Member, MemberState};
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::guidance::obligations::CountProgress;
 use crate::voting::guidance::review;
 use crate::voting::reports::filing::{self, FilingWait};
 use crate::voting::results::disclosure::caveats;
 use crate::voting::results::{rulings, ties};
-use crate::{Context, Permission, Refusal, Result};
 
 /// Results become final automatically. A task appears only if that has not happened within this
 /// long.

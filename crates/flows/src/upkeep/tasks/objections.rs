@@ -1,16 +1,12 @@
 //! The hint and due date of the task to answer a poll's objections.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
-use yepiao_election::language::Text;
-use yepiao_store::Timestamp;
 
-use crate::Result;
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::backlogs::current_period_end;
 use crate::upkeep::tasks::polls::{find_duty, find_last_day};
 use crate::upkeep::tasks::task::Task;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Describes the step that unanswered objections block in this phase.
 const fn describe_blocked_step(phase: Phase) -> Option<Text> {

@@ -1,11 +1,9 @@
 //! Rewords the tasks that would mention slips or phones in a paper-only poll.
 
-use yepiao_assembly::course::Phase;
-
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
     if !poll.is_paper_only() {

@@ -1,12 +1,11 @@
 //! A poll's tasks about paper: printing the ballots, recording the envelopes, and the photos of the
 //! boxes.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::describe_deadline;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::{opening, paper, unreached};
 
-use crate::accounts::roles::Role;
+use crate::Permission;
+use crate::accounts::prelude::*;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
@@ -14,7 +13,6 @@ use crate::upkeep::tasks::task::Task;
 use crate::voting::balloting::casting::holders;
 use crate::voting::convening::polls::{Poll, local_day};
 use crate::voting::reports::filing;
-use crate::{Context, Permission, Result};
 
 /// Whether tellers still have printing to do. If owners can vote by phone, any stock is enough.
 fn lacks_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {

@@ -1,20 +1,15 @@
 //! The tasks for a petition. Voting must begin by the petition's deadline, after weeks of notice
 //! periods, so each earlier task is due on the last day that still meets that deadline.
 
-use jiff::civil::Date;
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::plan::{History, POSTING_DAYS, Planner};
-use yepiao_election::language::Text;
-use yepiao_store::Timestamp;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{GROUP, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty};
-use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// A poll's schedule compared with its petition's deadline.
 pub(super) struct PetitionPlan {

@@ -1,24 +1,19 @@
 //! The tasks for one poll's questions, notices and backlogs, combined with those from
 //! [`next_step`], [`doors`] and [`papers`].
 
-use jiff::civil::Date;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::plan::History;
-use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::rules::Ruled;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::DutyHolder;
-use yepiao_store::ids::NoticeId;
 use yepiao_store::voting::poll_step::StepAction;
 
+use crate::Permission;
 use crate::accounts::committee::{self, PollPurpose};
-use crate::accounts::roles::Role;
 use crate::base::law;
 use crate::governance::duties::{self, OpenDuty};
 use crate::upkeep::tasks::backlog_words::describe_backlog;
@@ -30,12 +25,11 @@ use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{candidates, doors, next_step, papers, poll_words as words, seats};
 use crate::voting::balloting::casting::requests;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::guidance::obligations::UpcomingStep;
 use crate::voting::guidance::review;
 use crate::voting::guidance::timeline::VotingProgress;
 use crate::voting::reports::notices::{self, RequiredNotice};
-use crate::{Context, Error, Permission, Refusal, Result};
 
 pub(super) const MIN_TELLERS: usize = 2;
 

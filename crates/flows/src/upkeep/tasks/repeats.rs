@@ -1,6 +1,5 @@
 //! The follow-up task after an election in which nobody was elected.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 
 use crate::accounts::committee::{PollPurpose, StoredTerm};
@@ -8,9 +7,8 @@ use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::repeat::{self, Repeat};
-use crate::{Context, Result};
 
 /// For how many days staff are prompted to vote again on an undecided item. After that, the seats,
 /// nominations and offers will have changed.

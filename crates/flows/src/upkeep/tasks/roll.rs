@@ -1,11 +1,9 @@
 //! Tasks about a poll's roll and voters.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_flat;
-use yepiao_election::language::Text;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::late_owner::{self, LateOwnerState};
 
+use crate::base::prelude::*;
 use crate::owners::rolls::overlaps::Overlap;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::poll_words as words;
@@ -14,7 +12,6 @@ use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
 use crate::voting::balloting::casting::ballot_access;
 use crate::voting::balloting::late_owners;
 use crate::voting::convening::polls::{Poll, RollFaults};
-use crate::{Context, Refusal, Result};
 
 /// An import can affect thousands of flats, so only the first few are named.
 const MAX_NAMED: u8 = 5;

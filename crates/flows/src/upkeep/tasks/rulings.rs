@@ -1,20 +1,16 @@
 //! The tasks for a disputed result: proposing a ruling, confirming it, recounting, and finding the
 //! second person that these steps need.
 
-use yepiao_assembly::course::Phase;
-use yepiao_election::language::Text;
-
-use crate::accounts::roles::Role;
+use crate::Permission;
 use crate::upkeep::tasks::backlogs::PollBacklogs;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, TELLER, Task, Template};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing;
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::rulings::{
     self, Awaited, INVITE_SUPERVISOR, OpenProposal, RulingKind, oversight,
 };
-use crate::{CommunityAccess, Context, Permission, Result};
 
 const PROPOSE: Template = Template {
     kind: TaskKind::Todo(Todo::ProposeRuling),

@@ -1,20 +1,15 @@
 //! One-line summaries of a community's ongoing polls, named lists and committee meetings (正在进行).
 
-use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::meeting::words;
 use yepiao_assembly::notice::{Kind, period};
-use yepiao_election::language::Text;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::meeting::MeetingState;
 use yepiao_store::governance::{duty, named_list};
-use yepiao_store::ids::{MeetingId, NamedListId, PollId};
 use yepiao_store::upkeep::task;
 
+use crate::Permission;
 use crate::accounts::committee::StoredTerm;
-use crate::accounts::communities;
 use crate::governance::lists::NamedList;
 use crate::governance::meetings;
 use crate::upkeep::tasks::backlogs::PollBacklogs;
@@ -22,10 +17,9 @@ use crate::upkeep::tasks::days::{describe_holiday, fill_day};
 use crate::upkeep::tasks::petitions::PetitionPlan;
 use crate::upkeep::tasks::polls::find_last_day;
 use crate::upkeep::tasks::{next_step, repeats};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::guidance::obligations::UpcomingStep;
 use crate::voting::guidance::timeline::VotingProgress;
-use crate::{CommunityAccess, Context, Permission, Result};
 
 /// The stages of a poll's progress bar. The two candidate stages apply only to elections.
 const STAGES: [Phase; 9] = [

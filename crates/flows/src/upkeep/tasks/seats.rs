@@ -1,15 +1,13 @@
 //! The tasks that arise when the number of seats changes while an election is being prepared.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_election::package::Scope;
 
 use crate::accounts::committee;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices;
-use crate::{Context, Result};
 
 const ADD_SEATS: Template = Template {
     kind: TaskKind::Todo(Todo::AddSeats),

@@ -4,16 +4,11 @@
 //! selection differs: it uses data that the overview loads in bulk, shows the whole count as one
 //! task, and keeps a duty visible even if the committee has drafted a poll for it.
 
-use jiff::civil::Date;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
-use yepiao_store::Timestamp;
-use yepiao_store::accounts::community::Community;
-use yepiao_store::ids::AccountId;
 use yepiao_store::upkeep::overview::IssueBacklog;
 
 use crate::accounts::committee::{self, StoredTerm};
-use crate::accounts::roles::Role;
+use crate::accounts::prelude::*;
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::overview::{ChairState, PollCounts};
 use crate::upkeep::tasks::backlog_words::describe_backlog;
@@ -25,7 +20,6 @@ use crate::upkeep::tasks::{
 };
 use crate::voting::convening::polls::{Poll, load_as_system};
 use crate::voting::guidance::obligations::try_unprepared_opening;
-use crate::{Context, Result};
 
 /// The data that the overview has loaded for one community.
 pub(crate) struct CommunityFacts<'f> {

@@ -1,17 +1,13 @@
 //! A single task, with its wording, due date, roles, screen and urgency.
 
-use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Member;
-use yepiao_election::language::Text;
 use yepiao_election::rules::Ruled;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_step::StepAction;
 
-use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::{days, duty_words};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// A task counts as due soon when its deadline is at most this many days away.
 pub(super) const SOON_DAYS: i64 = 7;

@@ -1,19 +1,16 @@
 //! The tasks for appointing a poll's team and canvassers, and the team's tasks as trustees.
 
-use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::invitation;
 use yepiao_store::voting::{poll_staff, trustee};
 
+use crate::Permission;
 use crate::accounts::committee;
-use crate::accounts::roles::Role;
-use crate::owners::rolls;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template};
 use crate::upkeep::tasks::{backlogs, poll_words};
 use crate::voting::balloting::team::{self, MemberState};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Permission, Result};
+use crate::voting::convening::prelude::*;
 
 /// The team can visit this many owners without help.
 const MAX_OWNERS_WITHOUT_CANVASSERS: u64 = 50;

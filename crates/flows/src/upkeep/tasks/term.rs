@@ -1,15 +1,14 @@
 //! The tasks for a committee's term, such as inviting members and following up on changes to the
 //! roll.
 
-use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::term::{Event, EventKind, Member, Office, Term};
 use yepiao_store::accounts::membership::{self, Role};
-use yepiao_store::ids::PollId;
 
 use crate::accounts::committee::{self, StoredTerm};
+use crate::accounts::prelude::*;
 use crate::governance::duties::OpenDuty;
 use crate::governance::terms;
 use crate::upkeep::tasks::backlogs::{BacklogKind, CommunityBacklogs};
@@ -17,7 +16,6 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{days, term_words as words};
 use crate::voting::results::ties;
-use crate::{CommunityAccess, Context, Result};
 
 /// How many days after an election the committee director is reminded about members without an
 /// account.

@@ -7,13 +7,11 @@ use yepiao_store::owners::claim::{self, Claim};
 use yepiao_store::upkeep::task;
 use yepiao_store::voting::voter;
 
-use crate::base::prelude::*;
-use crate::owners::rolls;
+use crate::Permission;
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::voting::balloting::opening::deliveries::{self, SlipSummary};
 use crate::voting::balloting::paper::{self, PaperSummary};
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// Maximum number of polls in a flat's overview.
 const MAX_POLLS: i64 = 20;

@@ -6,18 +6,15 @@ use yepiao_election::channels::approval::Method;
 use yepiao_election::log::opening::Maker;
 use yepiao_election::rules::Identification;
 use yepiao_store::accounts::{community, membership};
-use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{poll, poll_staff, voter};
 
-use crate::CommunityAccess;
 use crate::accounts::offices;
-use crate::accounts::roles::{self, Role};
-use crate::base::prelude::*;
+use crate::accounts::roles;
 use crate::owners::identity_checks::VALID_FOR;
-use crate::owners::rolls;
 use crate::voting::balloting::casting::independence;
-use crate::voting::convening::polls::{Contact, Poll, contact};
+use crate::voting::convening::polls::{Contact, contact};
+use crate::voting::convening::prelude::*;
 
 const MAX_NAMED_WITNESSES: usize = 4;
 /// Photos stop this long before voting ends, so that every one can be reviewed and disputed in time.

@@ -6,12 +6,10 @@ use yepiao_election::disclosure;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{log as logs, poll};
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::seals;
 use crate::voting::convening::log;
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 #[derive(Serialize, Deserialize)]
 struct EarlyEnd {

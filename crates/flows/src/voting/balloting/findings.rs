@@ -3,13 +3,9 @@
 //! Only a finding can hold up a result. An objection that was merely filed, and a figure that
 //! somebody typed in, cannot, unless the roll confirms that owners were omitted.
 
-use std::collections::BTreeSet;
-
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::objection::{self, FindingRow, Objection, ObjectionTopic};
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 pub(crate) const VOTERS_COLUMN: &str = "objections.named_voters";
 

@@ -9,12 +9,9 @@ use yepiao_election::text::check_line;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::{self, File};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::base::expiry;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// The maximum number of attachments on a consultation or board entry.
 const MAX_ATTACHMENTS: usize = 20;

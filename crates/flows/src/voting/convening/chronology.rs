@@ -1,14 +1,10 @@
 //! Tells which of a poll's events came first. The order comes from the audit log, because the clock
 //! may have been wrong.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::voting::poll_step::StepAction;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The position of an entry in the community's audit log.
 pub(crate) type Position = i64;

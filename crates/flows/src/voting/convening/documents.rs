@@ -1,6 +1,5 @@
 //! Scans and photos that belong to a poll, in named folders.
 
-use std::collections::{HashMap, HashSet};
 use std::iter;
 
 use serde_json::Value;
@@ -9,10 +8,8 @@ use yepiao_store::accounts::{account, audit as audit_rows};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::duty;
 
-use crate::accounts::audit::Action;
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub const BALLOT_BOX_FOLDER: &str = "boxes";

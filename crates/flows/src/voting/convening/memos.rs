@@ -4,12 +4,9 @@ use serde::de::DeserializeOwned;
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::history::History;
 use crate::base::limits::MAX_MEMOS;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 const CONTENT_COLUMN: &str = "memos.content";
 

@@ -8,5 +8,6 @@ pub mod memos;
 pub mod nominations;
 pub mod notice_records;
 pub mod polls;
+pub(crate) mod prelude;
 pub mod shares;
 pub mod time_stamps;

@@ -15,10 +15,8 @@ use yepiao_election::weight::sum_parts;
 
 use crate::base::cache::Cached;
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::owners::masked_lists::{ROLL_LOADS, SHORT_TEXT_BYTES};
-use crate::owners::rolls;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Every unit's share of each cost in a poll.
 #[derive(Debug)]

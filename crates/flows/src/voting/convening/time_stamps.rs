@@ -12,8 +12,7 @@ use yepiao_store::voting::count;
 use yepiao_store::voting::time_stamp::{self, StampRequest, StampedKind};
 
 use crate::accounts::rehearsal;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The minimum interval between timestamps for one board. Timestamps cost money, and there is no
 /// limit on how often staff can post.

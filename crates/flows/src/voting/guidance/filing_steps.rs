@@ -2,9 +2,8 @@
 
 use yepiao_assembly::notice::Kind;
 
-use crate::base::prelude::*;
 use crate::voting::balloting::paper;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::{documents, notice_records};
 use crate::voting::guidance::review;
 use crate::voting::reports::notices;

@@ -14,12 +14,11 @@ use yepiao_store::voting::paper;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::accounts::rehearsal::is_rehearsal;
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::closing;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::{self, Poll, RollFaults, RollOutline};
+use crate::voting::convening::polls::{RollFaults, RollOutline};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices::{self, RequiredNotice};
 use crate::voting::results::counting::{self, Progress};
 use crate::voting::results::rulings;

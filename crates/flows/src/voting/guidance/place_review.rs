@@ -4,8 +4,7 @@ use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::place::BallotLaw;
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::guidance::review::{Concern, WarnedStep};
 use crate::voting::results::disclosure::caveats;
 

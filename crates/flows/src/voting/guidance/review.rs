@@ -2,10 +2,7 @@
 //! checklist all show its findings. It only warns: the rules that forbid a step are in the `course`
 //! module.
 
-use std::collections::BTreeSet;
-
-use jiff::civil::Date;
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::filing::MEMBERS_FOLDER;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::notice::{Kind, period};
@@ -14,10 +11,11 @@ use yepiao_assembly::plan::{History, MIN_VOTING_DAYS, Planner, add_days};
 use yepiao_assembly::spelling::name;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_election::rules::CalendarFault;
+use yepiao_store as store;
 use yepiao_store::upkeep::erasure;
-use yepiao_store::{self as store, Timestamp, text_enum};
 
 use crate::accounts::committee;
+use crate::accounts::prelude::*;
 use crate::owners::sms_signature;
 use crate::voting::balloting::doors::register;
 use crate::voting::balloting::opening;
@@ -29,7 +27,6 @@ use crate::voting::guidance::place_review::find_place_concerns;
 use crate::voting::reports::folders;
 use crate::voting::reports::notices::{self, PostingStatus, RequiredNotice};
 use crate::voting::results::rulings;
-use crate::{CommunityAccess, Context, Result};
 
 text_enum! {
     /// The step that a warning is about.

@@ -3,7 +3,6 @@
 
 use yepiao_assembly::plan::Voting;
 use yepiao_election::outcome::least_participation;
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::base::prelude::*;

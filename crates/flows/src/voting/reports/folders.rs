@@ -5,19 +5,17 @@ use yepiao_assembly::filing::{
 };
 use yepiao_store::base::file::File;
 
-use crate::accounts::audit::{self, Action};
+use crate::Permission;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::voting::balloting::mandates;
 use crate::voting::balloting::paper::{self, hand_out_lists};
 use crate::voting::convening::chronology;
 use crate::voting::convening::documents::{
     BALLOT_BOX_FOLDER, OFFLINE_FORMS_FOLDER, list_all, owner_id,
 };
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing::{self, Revisions};
 use crate::voting::results::exact_figures;
-use crate::{CommunityAccess, Permission};
 
 /// An operation on a folder.
 #[derive(Clone, Copy, PartialEq, Eq)]

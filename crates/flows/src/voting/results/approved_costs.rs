@@ -4,14 +4,11 @@ use std::sync::Arc;
 
 use yepiao_assembly::board::MAX_FIGURE;
 use yepiao_assembly::fund::{Cost, Yuan, list_costs};
-use yepiao_store::base::cursor::TimeCursor;
 
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::owners::masked_lists::ROLL_LOADS;
-use crate::owners::rolls;
 use crate::voting::convening::polls::signed_result::Verdict;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::shares::ShareTable;
 use crate::voting::results::counting;
 

@@ -5,8 +5,7 @@
 use yepiao_store::voting::poll_origin::Purpose;
 
 use crate::accounts::committee;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::{counting, repeat, ties};
 
 const SECOND_ROUND: Text = [

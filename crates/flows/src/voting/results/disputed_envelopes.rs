@@ -3,15 +3,13 @@
 use yepiao_election::disclosure::Returned;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::InvalidReason;
-use zeroize::Zeroizing;
 
 use crate::base::statement::Statement;
 use crate::base::submission_limits::Submitter;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::{Envelope, load_voter};
-use crate::voting::convening::polls::LockedPoll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::objections::{self, Answer, ObjectionInput};
-use crate::{CommunityAccess, Context, Result};
 
 /// Stands in for the objector, whom a published answer must not name.
 const OBJECTOR: &str = "收票台";

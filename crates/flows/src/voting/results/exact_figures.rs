@@ -1,14 +1,12 @@
 //! Controls which staff see the exact areas of a secret ballot, which can reveal a home's choice.
 
 use yepiao_election::record::Edition;
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::voting::objection::Objection;
 
-use crate::accounts::audit::{self, Action};
-use crate::voting::convening::polls::Poll;
+use crate::Permission;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::{counting, paper_count, rulings};
-use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 /// How long one audit entry covers a person's further looks at a result. The console reloads the
 /// result often, and an entry for each request would bury everything else.

@@ -4,8 +4,7 @@
 use yepiao_assembly::caveat::Caveat;
 use yepiao_election::disclosure::{Addendum, Disclosure, IncidentKind, Level};
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::basis;
 use crate::voting::results::disclosure::caveats;
 use crate::voting::results::rulings::{self, Awaited, RulingKind, RulingState};

@@ -8,20 +8,16 @@
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::convener::Convener;
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::trustee;
 
-use crate::accounts::communities;
+use crate::Permission;
 use crate::accounts::community_rules::{self, StartingRules};
-use crate::accounts::roles::Role;
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::balloting::opening::service_key;
 use crate::voting::convening::notice_records;
-use crate::voting::convening::polls::{self, LockedPoll, Poll, PollContent};
+use crate::voting::convening::polls::PollContent;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::disclosure::caveats;
-use crate::{CommunityAccess, Permission};
 
 /// The settings that a new poll inherits from an earlier one, apart from the contact details.
 pub struct Handover {

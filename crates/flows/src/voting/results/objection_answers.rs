@@ -1,18 +1,15 @@
 //! Determines and stores the finding when an objection is answered.
 
-use std::collections::BTreeSet;
-
-use yepiao_election::weight::{Weight, checked_sum};
+use yepiao_election::weight::checked_sum;
 use yepiao_store::voting::objection::{
     self, FindingRow, Objection, ObjectionDecision, ObjectionTopic,
 };
 use yepiao_store::voting::voter;
 
-use crate::base::prelude::*;
 use crate::voting::balloting::findings::{
     Finding, VOTERS_COLUMN, is_after_announcement, read_disputed,
 };
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::objections::{self, Answer};
 use crate::voting::results::{disclosure, paper_count, rulings};
 

@@ -12,13 +12,11 @@
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::mention::Person;
-use yepiao_election::weight::Weight;
 use yepiao_store::TextEnum;
 use yepiao_store::owners::raiser::{self, StatementKind};
 use yepiao_store::voting::objection::{self, Objection, ObjectionTopic};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::InvalidField;
 use crate::base::statement::{
     self, DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED,
     Objector, Statement,
@@ -27,10 +25,9 @@ use crate::base::submission_limits::Submitter;
 use crate::owners::raisers;
 use crate::voting::balloting::casting::cast_details::{self, VoterCasts};
 use crate::voting::balloting::findings;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::objection_answers;
 use crate::voting::results::rulings::oversight;
-use crate::{CommunityAccess, InvalidField};
 
 /// The column that stores the objector's encrypted name and contact data.
 const PERSON_COLUMN: &str = "objections.person";

@@ -10,12 +10,10 @@ use yepiao_store::owners::raiser::StatementKind;
 use yepiao_store::voting::objection::{self, Objection, ObjectionTopic};
 use yepiao_store::voting::poll;
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::base::statement::Statement;
 use crate::owners::pass::Owner;
 use crate::owners::raisers::{self, Addition};
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::objections;
 
 /// An objection with the objector's own words.

@@ -4,9 +4,8 @@
 use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::notice::Window;
 
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 pub struct ActualPeriod {
     pub period: LegalPeriod,

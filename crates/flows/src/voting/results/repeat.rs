@@ -7,13 +7,11 @@
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_origin::Purpose;
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::voting::balloting::team;
 use crate::voting::convening::nominations;
 use crate::voting::convening::polls::{self, NewItem, Poll, PollContent};

@@ -6,19 +6,16 @@
 //! candidates are and when the voting is. The roll belongs to the community, so its newest version
 //! is used.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_origin::Purpose;
 
-use crate::accounts::audit::{self, Action as Entry};
-use crate::base::column;
+use crate::accounts::audit::Action as Entry;
 use crate::voting::balloting::team;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::{repeat, ties};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the
 /// new one is created from the first round. A poll that was counted can only be [repeated](repeat).

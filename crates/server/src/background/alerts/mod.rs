@@ -10,14 +10,12 @@ use std::time::Duration;
 
 use actix_web::web;
 pub(crate) use start::check_before_serving;
-use yepiao_flows::Error;
 use yepiao_flows::owners::sms_health;
 use yepiao_store::voting::restoration;
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::background::alerts::push::AlertSender;
 use crate::background::checks::{self, Level};
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// How often to poll the service's clock.

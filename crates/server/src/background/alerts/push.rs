@@ -3,18 +3,14 @@
 use std::collections::HashMap;
 
 use yepiao_assembly::message::set::StaffText;
-use yepiao_election::language::Text;
 use yepiao_flows::owners::sms_budget::{self, Share};
 use yepiao_flows::owners::sms_health;
 use yepiao_flows::upkeep::alerts::{self, AlertChannel, REPEAT, RETRY};
-use yepiao_flows::{Context, Error};
-use yepiao_store::Timestamp;
 use yepiao_store::upkeep::moving;
-use zeroize::Zeroizing;
 
 use crate::SmsError;
 use crate::background::checks::Finding;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Chat webhooks accept twenty messages a minute. Further findings follow after the next check.

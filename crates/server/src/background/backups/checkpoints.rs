@@ -14,11 +14,9 @@ use ring::digest::{SHA256, digest};
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::convening::log;
-use yepiao_flows::{Error, Refusal};
-use yepiao_store::ids::PollId;
 
 use crate::background::backups::{BackupFolder, write_atomically};
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Pause between two rounds.

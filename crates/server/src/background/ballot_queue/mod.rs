@@ -17,7 +17,6 @@ mod queue;
 mod workers;
 
 use std::fmt;
-use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::thread::JoinHandle;
 
@@ -31,14 +30,10 @@ use yepiao_election::ballot::Ballot;
 use yepiao_election::ballot::hints::{HintedBallot, Submission};
 use yepiao_flows::voting::balloting::casting::cast::IncomingBallot;
 use yepiao_flows::voting::balloting::casting::{self, CastingPoll};
-use yepiao_flows::{Error, Refusal};
-use yepiao_store::ids::PollId;
 
-use crate::Result;
-use crate::http::problem::Code;
+use crate::prelude::*;
 use crate::state::lanes::{Lane, OpenRead};
 use crate::state::limits::Uptime;
-use crate::state::service::Service;
 use crate::state::transaction;
 
 /// Maximum number of waiting ballots. Above this, callers are asked to try again.

@@ -1,6 +1,5 @@
 //! The work of the casting threads: check ballots, write them to the log, and notify voters.
 
-use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
@@ -8,19 +7,17 @@ use yepiao_election::ballot::BallotFault;
 use yepiao_election::ballot::check::check_listed;
 use yepiao_election::ballot::hints::admit_batch;
 use yepiao_election::log::leaf::Leaf;
+use yepiao_flows::InternalError;
 use yepiao_flows::voting::balloting::casting::CastingPoll;
 use yepiao_flows::voting::balloting::casting::cast::{self, Locking, PollBallots};
 use yepiao_flows::voting::convening::log;
-use yepiao_flows::{Context, Error, InternalError, Refusal};
 use yepiao_store::StoreError;
 
-use crate::Result;
 use crate::background::ballot_queue::queue::Batching;
 use crate::background::ballot_queue::{BallotJob, SharedState};
 use crate::http::handler_error::HandlerError;
-use crate::http::problem::Code;
+use crate::prelude::*;
 use crate::state::lanes::Lane;
-use crate::state::service::Service;
 use crate::state::transaction::{self, Retryable as _};
 
 /// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however

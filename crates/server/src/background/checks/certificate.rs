@@ -5,19 +5,17 @@ use std::io;
 use std::net::{IpAddr, TcpStream, ToSocketAddrs as _};
 use std::ops::RangeInclusive;
 use std::path::Path;
-use std::sync::Arc;
 use std::time::Duration;
 
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::time_provider::TimeProvider;
 use rustls::{CertificateError, ClientConfig, ClientConnection, RootCertStore};
-use yepiao_election::language::Text;
 use yepiao_store as store;
-use yepiao_store::TimeDelta;
 
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
+use crate::prelude::*;
 
 const SUBJECT: Subject<'static> = Subject(Topic::Certificate, ["HTTPS 证书", "certificate"]);
 const TIMEOUT: Duration = Duration::from_secs(5);

@@ -1,16 +1,14 @@
 //! Adapts the health checks to `yepiao desktop`, whose user has a menu instead of a command line.
 
-use yepiao_election::language::Text;
-use yepiao_flows::Error;
 use yepiao_flows::accounts::audit::SERVICE_CHAIN;
+use yepiao_store::Connection;
 use yepiao_store::accounts::audit;
-use yepiao_store::{Connection, TimeDelta, Timestamp};
 
 use crate::BackupFolder;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Level, Topic};
+use crate::prelude::*;
 use crate::state::clock::describe_time;
-use crate::state::service::Service;
 use crate::state::transaction;
 
 /// Short enough that yesterday evening's work raises an alert in the morning.

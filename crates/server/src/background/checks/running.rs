@@ -5,11 +5,10 @@ use std::time::Duration;
 
 use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::voting::convening::polls::MissingHolidays;
-use yepiao_store::ids::PollId;
-use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
+use yepiao_store::{self as store, Connection, Link};
 
 use crate::background::checks::{Finding, KeyedSetup, Setup, desktop, run_all};
-use crate::state::service::Service;
+use crate::prelude::*;
 
 /// How long a report is cached. The checks are slow because they make network requests.
 const MAX_REPORT_AGE: TimeDelta = TimeDelta::minutes(5);

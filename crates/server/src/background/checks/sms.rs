@@ -2,15 +2,14 @@
 
 use yepiao_assembly::message::set::StaffText;
 use yepiao_assembly::message::signature;
-use yepiao_election::language::Text;
-use yepiao_flows::Error;
 use yepiao_flows::owners::{sending, sms_health, sms_holds, sms_signature};
+use yepiao_store::Connection;
 use yepiao_store::accounts::second_factor;
-use yepiao_store::{Connection, TimeDelta};
 
 use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
+use crate::prelude::*;
 use crate::{Provider, SmsFinding, SmsSender, Way};
 
 /// A message that has been due for this long counts as stuck.

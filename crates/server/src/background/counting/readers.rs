@@ -1,14 +1,11 @@
 //! Decides who may download a record, and logs downloads of records that are no longer public.
 
 use actix_web::http::header;
-use yepiao_flows::Refusal;
 use yepiao_flows::upkeep::retention::record::{self, Audience};
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::counting;
-use yepiao_store::ids::PollId;
 
-use crate::http::call::Call;
-use crate::http::problem::Problem;
+use crate::prelude::*;
 
 /// Returns who may currently download the record of a public poll.
 pub async fn find_audience(call: &Call, poll: &PollId) -> Result<Audience, Problem> {

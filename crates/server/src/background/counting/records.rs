@@ -3,16 +3,14 @@
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
-use std::sync::Arc;
 
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
 use yepiao_flows::voting::results::counting::{self, OutputFiles, RecordStage, Version};
-use yepiao_flows::{Error, Result, write_error};
+use yepiao_flows::{Result, write_error};
 use yepiao_platform::files::read_at;
-use yepiao_store::ids::PollId;
 
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Chunk size for reading and hashing a file.

@@ -7,13 +7,12 @@ use actix_web::web;
 use yepiao_flows::base::clock;
 use yepiao_flows::upkeep::failed_jobs::Job;
 use yepiao_flows::voting::results::counting::{self, DueStep, RecordStage, Step};
-use yepiao_flows::{Context, Error, InternalError, Refusal, Result, write_error};
+use yepiao_flows::{InternalError, Result, write_error};
 use yepiao_store::StoreError;
-use yepiao_store::ids::PollId;
 
 use crate::background::counting::records::{RecordFiles, create_temp_files, rewrite_record};
 use crate::background::failures::{self, Subject};
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Pause between two checks.

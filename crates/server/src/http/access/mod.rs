@@ -9,14 +9,12 @@ use std::any::Any;
 
 pub use roles::Callers;
 use roles::{Exception, OFFICE_STAFF, OPERATOR, PROPERTY_COMPANY};
-use serde::Deserialize;
 use yepiao_flows::accounts::access::{self, Caller, IssueAccess, OfficeAccess};
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::voting::results::paper_count::recount;
-use yepiao_flows::{CommunityAccess, Context, InternalError, Permission, Result};
-use yepiao_store::ids::{CommunityId, OfficeId, PollId};
+use yepiao_flows::{InternalError, Result};
 
-use crate::http::call::{Call, StaffCall};
+use crate::prelude::*;
 
 /// Declares a route that needs no staff account. Its handler checks any other credential.
 #[derive(Clone, Copy)]

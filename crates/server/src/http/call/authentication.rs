@@ -1,16 +1,12 @@
 //! Identifies a staff member by the request's bearer token, which is either a session's access
 //! token or an API token.
 
-use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Credential;
 use yepiao_flows::accounts::program_tokens::{self, ProgramToken, Scope, TokenScope};
-use zeroize::Zeroizing;
 
-use crate::Result;
-use crate::http::call::Call;
-use crate::http::problem::{Code, Problem};
 use crate::http::router;
 use crate::http::session::read_origin;
+use crate::prelude::*;
 
 impl Call {
     /// Returns the credential for one transaction, which must check that it is still valid.

@@ -1,15 +1,13 @@
 //! Reserves memory for a request that keeps a whole import over several steps. The largest import
 //! needs more than half of the service's memory, so only one such request runs at a time.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use actix_web::rt::time::timeout;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, SemaphorePermit};
 use yepiao_flows::accounts::program_tokens;
 
-use crate::http::call::Call;
-use crate::http::problem::{Code, Problem};
+use crate::prelude::*;
 
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(60);
 

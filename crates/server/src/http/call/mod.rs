@@ -20,7 +20,6 @@ use std::future::{Ready, ready};
 use std::net::IpAddr;
 use std::pin::Pin;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use actix_web::dev::Payload;
 use actix_web::http::Method;
@@ -28,13 +27,8 @@ use actix_web::http::header::{self, HeaderMap};
 use actix_web::web::{self, Bytes};
 use actix_web::{FromRequest, HttpRequest, HttpResponse};
 use serde::de::DeserializeOwned;
-use utoipa::ToSchema;
-use yepiao_flows::Refusal;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::submission_limits::Submitter;
 use yepiao_flows::voting::balloting::casting;
-use yepiao_store::ids::PollId;
-use zeroize::Zeroizing;
 
 pub(crate) use self::memory::ReservationQueue;
 pub use self::staff::StaffCall;
@@ -42,13 +36,11 @@ use crate::background::ballot_queue::BallotQueue;
 pub use crate::http::headers::Conditions;
 use crate::http::headers::{cookies, is_cached, original_etag};
 use crate::http::middleware;
-use crate::http::problem::{Code, Problem};
+use crate::prelude::*;
 use crate::state::cast_token::CastClaims;
 use crate::state::guide::Source;
 use crate::state::limits::{Submission, client_network};
-use crate::state::service::Service;
 use crate::state::workers::{AnyJob, AnyValue, box_job, run_blocking};
-use crate::{Body, Result};
 
 pub(super) const MAX_IDEMPOTENCY_KEY_LEN: usize = 100;
 

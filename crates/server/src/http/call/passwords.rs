@@ -1,13 +1,9 @@
 //! Hashes and checks passwords on the thread pool.
 
-use std::sync::Arc;
-
 use chacha20::ChaCha20Rng;
 use yepiao_flows::accounts::password::{self, Password};
 
-use crate::Result;
-use crate::http::call::Call;
-use crate::http::problem::Problem;
+use crate::prelude::*;
 use crate::state::transaction;
 
 impl Call {

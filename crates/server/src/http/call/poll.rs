@@ -2,15 +2,11 @@
 //! after the access check and the search for a stored reply.
 
 use actix_web::web::Bytes;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls::{self, LockedPoll, Poll};
-use yepiao_flows::{CommunityAccess, Context, Error};
-use yepiao_store::ids::PollId;
 
-use crate::Result;
+use crate::http::call::PendingAnswer;
 use crate::http::call::staff::GuardedFlow;
-use crate::http::call::{PendingAnswer, StaffCall};
-use crate::http::problem::Problem;
+use crate::prelude::*;
 
 type FindPoll<P> = fn(&mut Context<'_>, &CommunityAccess, &PollId) -> Result<P, Error>;
 type PollFlow<P, T> = Box<dyn Fn(&mut Context<'_>, &CommunityAccess, P) -> Result<T> + Send>;

@@ -1,16 +1,12 @@
 //! Converts replies and failures to HTTP responses.
 
 use actix_web::HttpResponse;
-use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::{Error, InternalError};
+use yepiao_flows::InternalError;
 use yepiao_store::StoreError;
 
-use crate::Result;
-use crate::http::call::{Answer, Call};
 use crate::http::handler_error::HandlerError;
-use crate::http::problem::{Code, Problem};
-use crate::http::reply;
 use crate::http::request_id::request_id;
+use crate::prelude::*;
 use crate::state::workers::{self, AnyValue};
 
 impl Call {

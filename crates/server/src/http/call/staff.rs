@@ -7,16 +7,13 @@ use actix_web::dev::Payload;
 use actix_web::web::Bytes;
 use actix_web::{FromRequest, HttpRequest};
 use yepiao_flows::accounts::access::Caller;
-use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::{CommunityAccess, Context};
 
 use crate::http::access::{Access, Target};
 use crate::http::call::transactions::CallerFlow;
-use crate::http::call::{Call, PendingAnswer, ReplyOrRefusal};
-use crate::http::problem::{Code, Problem};
+use crate::http::call::{PendingAnswer, ReplyOrRefusal};
 use crate::http::router;
+use crate::prelude::*;
 use crate::state::workers::AnyValue;
-use crate::{PathParams, Result};
 
 pub(super) type GuardedFlow<G, T> = Box<dyn Fn(&mut Context<'_>, &G) -> Result<T> + Send>;
 

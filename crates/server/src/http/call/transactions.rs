@@ -5,17 +5,13 @@ use std::convert::Infallible;
 
 use actix_web::web::Bytes;
 use yepiao_flows::accounts::access::{self, Caller};
-use yepiao_flows::accounts::idempotency::{self, IdempotentRequest, Reply};
-use yepiao_flows::{Context, Error};
+use yepiao_flows::accounts::idempotency::{self, IdempotentRequest};
 use yepiao_store::StoreError;
 
-use crate::Result;
-use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal, parse_idempotency_key};
+use crate::http::call::{PendingAnswer, ReplyOrRefusal, parse_idempotency_key};
 use crate::http::handler_error::HandlerError;
-use crate::http::problem::{Code, Problem};
-use crate::http::reply;
+use crate::prelude::*;
 use crate::state::lanes::Lane;
-use crate::state::service::Service;
 use crate::state::transaction;
 use crate::state::workers::{AnyValue, run_blocking};
 

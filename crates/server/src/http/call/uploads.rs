@@ -8,14 +8,10 @@ use actix_web::HttpMessage as _;
 use actix_web::body::{BodyStream, MessageBody as _};
 use actix_web::rt::time::timeout;
 use actix_web::web::{self, Bytes};
-use yepiao_election::language::Text;
 use yepiao_flows::base::files::{self, Kind, MAX_UPLOAD_BYTES, SanitisedFile};
-use yepiao_flows::{Context, Refusal};
 
-use crate::Result;
 use crate::http::body::announced_length;
-use crate::http::call::Call;
-use crate::http::problem::{Code, Problem};
+use crate::prelude::*;
 use crate::render::pdf;
 use crate::render::picture::PictureEncoder;
 use crate::state::uploads::{Upload, UploadSlot, UploadSlots, Uploader};

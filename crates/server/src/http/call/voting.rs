@@ -1,14 +1,10 @@
 //! Runs the steps that a voter needs in order to cast a ballot, in the
 //! [voting lane](crate::state::lanes).
 
-use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::{Context, Error};
-
-use crate::Result;
+use crate::http::call::PendingAnswer;
 use crate::http::call::transactions::{Flow, box_flow};
-use crate::http::call::{Call, PendingAnswer};
 use crate::http::handler_error::HandlerError;
-use crate::http::problem::Problem;
+use crate::prelude::*;
 use crate::state::lanes::{Lane, OpenRead};
 use crate::state::transaction;
 use crate::state::workers::AnyValue;

@@ -6,10 +6,9 @@
 use serde_json::{Value, json};
 use ureq::Agent;
 use ureq::tls::RootCerts;
-use yepiao_election::language::Text;
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::http;
+use crate::prelude::*;
 use crate::state::urls;
 
 /// The prefix of every message, for chat webhooks that filter by keyword.

@@ -10,15 +10,14 @@ use std::thread::{JoinHandle, Scope, ScopedJoinHandle};
 use std::time::{Duration, Instant};
 
 use actix_web::web;
-use yepiao_flows::Error;
 use yepiao_flows::owners::sending::{self, OutgoingMessage, SendCapacity, SendOutcome, SendResult};
 use yepiao_store as store;
-use yepiao_store::{TextEnum, TimeDelta};
+use yepiao_store::TextEnum;
 
 use crate::background::failures::{self, Subject};
 use crate::outside::gateway::{Gateway, Way, outcome_label, reports};
+use crate::prelude::*;
 use crate::state::lanes::Lane;
-use crate::state::service::Service;
 use crate::state::transaction;
 
 /// Pause between two checks for due messages, and between two updates of the backlog.

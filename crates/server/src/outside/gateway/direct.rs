@@ -11,10 +11,9 @@ use yepiao_assembly::message::text::{Text, Values};
 use yepiao_flows::base::fields;
 use yepiao_flows::owners::codes;
 use yepiao_flows::owners::sending::SendOutcome;
-use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender};
+use crate::prelude::*;
 use crate::state::transaction;
 
 const NOT_SET_UP: [&str; 2] = [

@@ -10,14 +10,11 @@ use ring::hmac;
 use ureq::Agent;
 use ureq::http::{HeaderMap, StatusCode, Uri};
 use ureq::tls::RootCerts;
-use yepiao_election::language::Text;
-use yepiao_flows::Error;
 use yepiao_flows::accounts::webhooks::WebhookUrl;
 use yepiao_flows::accounts::webhooks::delivery::{Attempt, Outcome};
-use yepiao_store::TimeDelta;
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::http;
+use crate::prelude::*;
 use crate::state::clock::Clock;
 use crate::state::urls;
 use crate::views::events::FeedEvent;

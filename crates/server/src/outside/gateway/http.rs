@@ -1,6 +1,5 @@
 //! The HTTP client for gateways and providers.
 
-use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
 use ureq::config::Config;
@@ -11,9 +10,9 @@ use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 use ureq::unversioned::resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver};
 use ureq::unversioned::transport::{DefaultConnector, NextTimeout};
 use ureq::{Agent, Body, SendBody};
-use yepiao_store::TimeDelta;
 
 use crate::outside::gateway::{MAX_CALLS, SmsError};
+use crate::prelude::*;
 use crate::state::urls;
 
 /// The request timeout. A send attempt, including any lookups before it, must finish within

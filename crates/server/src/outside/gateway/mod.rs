@@ -31,7 +31,6 @@ mod stamp_authority;
 mod webhook;
 
 use std::fmt;
-use std::sync::Arc;
 
 pub use alert_webhook::AlertWebhook;
 pub(crate) use courier::{SenderThreads, send_due_messages};
@@ -53,9 +52,9 @@ use yepiao_flows::base::secrets::{Secrets, SmsKeys};
 use yepiao_flows::owners::messages::Coverage;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
 use yepiao_flows::owners::sms_health::Outage;
-use yepiao_store::Timestamp;
 
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
+use crate::prelude::*;
 use crate::state::keys::Keys;
 use crate::state::start_fault::StartFault;
 

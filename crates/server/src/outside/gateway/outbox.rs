@@ -1,13 +1,12 @@
 //! Keeps messages in memory instead of sending them, for the demo and for tests.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
-use serde::Serialize;
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
-use yepiao_store::Timestamp;
 
 use crate::outside::gateway::{Gateway, GatewayMessage};
+use crate::prelude::*;
 
 /// Maximum number of stored messages; the oldest are dropped.
 const MAX_MESSAGES: usize = 1000;

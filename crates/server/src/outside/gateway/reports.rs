@@ -1,14 +1,12 @@
 //! Queries a built-in provider for the status of messages, both for delivery reports and before
 //! resending a notice. It also checks that the SMS signature is still registered with the carriers.
 
-use yepiao_flows::Error;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
 use yepiao_flows::owners::{sms_reports, sms_signature};
 use yepiao_store as store;
-use yepiao_store::TimeDelta;
 
 use crate::outside::gateway::provider::ErrorClass;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::transaction;
 
 /// Checks the signature's carrier registration, if a check is due.

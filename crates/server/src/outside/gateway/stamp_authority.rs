@@ -5,12 +5,11 @@ use base64::engine::general_purpose::STANDARD;
 use ureq::Agent;
 use ureq::tls::RootCerts;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Text;
 use yepiao_election::stamp::{self, MAX_STAMP_BYTES, Stamp};
 use yepiao_flows::base::secrets::StampLogin;
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::http;
+use crate::prelude::*;
 use crate::state::urls;
 
 const INVALID_URL: Text = [

@@ -21,17 +21,15 @@
 
 use std::time::SystemTime;
 
-use serde::Serialize;
 use ureq::Agent;
 use ureq::http::{HeaderMap, StatusCode};
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
-use yepiao_store::TimeDelta;
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::{Gateway, GatewayMessage, SmsError, Values, http};
 use crate::outside::signature::{
     KEY_HEADER, SIGNATURE_HEADER, SignatureKeys, SignatureSubject, TIMESTAMP_HEADER,
 };
+use crate::prelude::*;
 use crate::state::urls;
 
 /// A gateway reached by HTTP.

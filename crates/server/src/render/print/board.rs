@@ -7,16 +7,13 @@ use yepiao_assembly::notice::Part;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::evidence::{fingerprint, to_link_parameter};
 use yepiao_flows::governance::board::{self, PostedEntry, log};
-use yepiao_flows::{Context, Error, Refusal};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::{BoardEntryRow, EntryState};
-use yepiao_store::ids::CommunityId;
 
+use crate::prelude::*;
 use crate::render::print::frame::{Closing, Frame};
 use crate::render::print::notice::{NoticePage, part_text};
 use crate::render::print::{Document, QrLink, heading, render_qr, shares};
-use crate::state::service::Service;
 
 const POSTER_STYLE: &str = include_str!("styles/stair.css");
 

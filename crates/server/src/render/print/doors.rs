@@ -6,7 +6,6 @@ use std::collections::HashSet;
 
 use maud::{Html, html};
 use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_election::language::Language;
 use yepiao_election::package::Part;
@@ -20,8 +19,8 @@ use yepiao_flows::voting::balloting::doors::register::RegisterRow;
 use yepiao_flows::voting::balloting::doors::visits::Outcome;
 use yepiao_flows::voting::balloting::opening::deliveries::{DeliveryMethod, State};
 use yepiao_flows::voting::convening::polls::Poll;
-use yepiao_store::Timestamp;
 
+use crate::prelude::*;
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE, render_table};
 

@@ -5,7 +5,6 @@
 //! digests.
 
 use maud::{Html, html};
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_assembly::relay::Enterer;
@@ -13,12 +12,10 @@ use yepiao_election::rules::Calendar;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::accounts::rehearsal::TITLE_PREFIX as REHEARSAL_MARK;
 use yepiao_flows::voting::convening::polls::Poll;
-use yepiao_flows::{Context, Error};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
 
+use crate::prelude::*;
 use crate::render::print::{Document, QrLink, heading};
-use crate::state::service::Service;
 
 pub(super) const STYLE: &str = include_str!("styles/frame.css");
 

@@ -4,14 +4,13 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::meeting::{Attendee, Minutes, words};
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_flows::governance::meetings::Meeting;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 
+use crate::prelude::*;
 use crate::render::print::Document;
 use crate::render::print::frame::Frame;
 use crate::render::print::report::Report;
 use crate::render::workbook::Cell;
-use crate::state::service::Service;
 
 /// Renders the minutes. The committee's current membership is not used, so a reprint matches what
 /// was signed.

@@ -12,10 +12,8 @@
 use std::io;
 
 use maud::{Html, html};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use zeroize::Zeroizing;
 
+use crate::prelude::*;
 use crate::render::print::frame::{self, Letterhead, strip_rehearsal_mark};
 use crate::render::print::{FILE_END, heading, render_file_start, render_qr};
 

@@ -3,14 +3,11 @@
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::upkeep::retention::community;
-use yepiao_flows::{self as flows, Context, Error, InternalError};
-use yepiao_store::ids::CommunityId;
+use yepiao_flows::{self as flows, InternalError};
 use yepiao_store::{self as store, StoreError, TextEnum};
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::SmsError;
-use crate::state::clock::to_rfc3339;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::start_fault::StartFault;
 use crate::state::transaction;
 

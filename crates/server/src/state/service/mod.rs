@@ -7,20 +7,17 @@ mod staff_accounts;
 
 use std::fmt;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use yepiao_election::rules::HolidayTable;
-use yepiao_flows::Context;
 use yepiao_flows::accounts::password::HashCost;
 use yepiao_flows::base::budgets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::failed_jobs::FailedJobs;
 use yepiao_flows::voting::convening::log::continuity::{Replication, WrittenHeads};
-use yepiao_store::{Connection, Pool, Timestamp};
-use zeroize::Zeroizing;
+use yepiao_store::{Connection, Pool};
 
 use crate::background::backups::BackupFolder;
 use crate::background::checks::ReportCache;
@@ -29,6 +26,7 @@ use crate::http::call::ReservationQueue;
 use crate::http::cors::AllowedOrigins;
 use crate::outside::gateway::{self, ProviderSettings, SmsError, SmsSender};
 use crate::outside::identity::IdentityService;
+use crate::prelude::*;
 use crate::render::page_files::PageFiles;
 use crate::render::site::Site;
 use crate::state::caches::Caches;

@@ -1,6 +1,5 @@
 //! Builds a service from its settings.
 
-use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -21,6 +20,7 @@ use crate::http::call::ReservationQueue;
 use crate::http::cors::AllowedOrigins;
 use crate::outside::gateway::{Sms, SmsSender};
 use crate::outside::identity::IdentityService;
+use crate::prelude::*;
 use crate::render::page_files::{BuiltPages, PageFiles};
 use crate::render::site::Site;
 use crate::state::caches::Caches;
@@ -29,7 +29,6 @@ use crate::state::keys::Keys;
 use crate::state::lanes::Lanes;
 use crate::state::limits::{Limits, Rates, Uptime};
 use crate::state::metrics::Metrics;
-use crate::state::service::Service;
 use crate::state::simulation::{SeededRngs, Simulation, StandingClock};
 use crate::state::start_fault::StartFault;
 use crate::state::token::TokenService;

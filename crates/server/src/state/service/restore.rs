@@ -3,13 +3,10 @@
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::balloting::opening::load_log_key;
 use yepiao_flows::voting::convening::log::{self, RestoreVerdict};
-use yepiao_flows::{Context, Error, Refusal};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::http::problem;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::start_fault::StartFault;
 use crate::state::transaction;
 

@@ -5,13 +5,10 @@ use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::authenticator;
 use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
 use yepiao_flows::owners::codes::staff::{self, IssuedCode};
-use yepiao_flows::{Error, Refusal};
 use yepiao_store::accounts::account;
-use yepiao_store::ids::AccountId;
-use zeroize::Zeroizing;
 
 use crate::SmsError;
-use crate::state::service::Service;
+use crate::prelude::*;
 use crate::state::start_fault::StartFault;
 use crate::state::transaction;
 

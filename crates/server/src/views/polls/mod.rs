@@ -4,27 +4,20 @@ mod public;
 
 pub use public::PublicPoll;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
+use yepiao_assembly::course::{LegalPeriod, NoticeRecord, PeriodDates};
 use yepiao_assembly::relay::Enterer;
-use yepiao_election::language::{Language, Text};
+use yepiao_election::language::Language;
 use yepiao_election::outcome::{Majority, Subject};
 use yepiao_election::package::{AgendaItem, CommitteeVote, Scope, Warning};
 use yepiao_election::rules::CalendarFault;
 use yepiao_election::strike::StrikeCause;
-use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::polls::{self, Contact};
-use yepiao_macros::{convert, response};
-use yepiao_store::Timestamp;
 
-use crate::http::reply;
-use crate::state::clock::to_rfc3339;
+use crate::prelude::*;
 use crate::views::agenda::{Annex, Offer, ScopePart, convert_all};
 use crate::views::meaning::ItemMeaning;
-use crate::{Result, Rfc3339};
 
 /// A human-readable text in Chinese and English.
 #[response(as = Words)]

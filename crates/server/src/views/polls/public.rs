@@ -1,19 +1,15 @@
 //! The JSON types for the public view of a poll.
 
-use serde::Serialize;
-use utoipa::ToSchema;
+use yepiao_flows::Result;
 use yepiao_flows::upkeep::retention::record::{self, Audience};
 use yepiao_flows::voting::balloting::casting::requests;
 use yepiao_flows::voting::balloting::opening::voters;
 use yepiao_flows::voting::balloting::{check_offer, late_owners};
 use yepiao_flows::voting::convening::{log, polls};
 use yepiao_flows::voting::results::repeat;
-use yepiao_flows::{Context, Result};
-use yepiao_macros::response;
 use yepiao_store::accounts::community::Community;
 
-use crate::Rfc3339;
-use crate::state::clock::to_rfc3339;
+use crate::prelude::*;
 use crate::views::agenda::convert_all;
 use crate::views::polls::PollSummary;
 use crate::views::rolls::LateOwner;

@@ -12,7 +12,7 @@ use crate::base::postgres::connect_first;
 use crate::base::postgres::tunnel::{Encryption, Tunnel, TunnelError};
 use crate::base::postgres::url::PostgresUrl;
 use crate::base::prelude::*;
-use crate::{Connection, MigrationError, StoreError};
+use crate::{MigrationError, StoreError};
 
 /// Finds the tables and sequences at which `pg_dump` would fail. It also refuses to dump a table
 /// whose row security hides rows from it.

@@ -16,8 +16,6 @@ use yepiao_server::render::print::Document;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::notice_data::render_poster;
 use yepiao_server::render::print::report::Report;
-use yepiao_server::state::service::Service;
-use yepiao_store::Timestamp;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "filing", {

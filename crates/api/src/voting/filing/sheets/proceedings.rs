@@ -1,10 +1,9 @@
 //! Reports on the meeting's proceedings: minutes, ballot boxes, proxies, notices and objections.
 
-use yepiao_assembly::course::{LegalPeriod, PeriodDates, Phase};
+use yepiao_assembly::course::{LegalPeriod, PeriodDates};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::disclosure::Returned;
-use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
 use yepiao_election::weight::exact_sum;
 use yepiao_flows::voting::balloting::mandates::{self, Mandate, Terms};
@@ -16,11 +15,10 @@ use yepiao_flows::voting::reports::filing::remarks::list_remarks;
 use yepiao_flows::voting::reports::filing::{self, figures};
 use yepiao_flows::voting::reports::notices;
 use yepiao_flows::voting::results::{counting, objections, paper_count, periods, ties};
-use yepiao_flows::{Context, Error};
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::count_sheet::{ISSUED_NOTE, describe_method};
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::MANDATE_KIND_LABELS;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::mandate::MandateKind;
 use yepiao_store::voting::poll_step::StepAction;
 

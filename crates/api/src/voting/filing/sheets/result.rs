@@ -6,7 +6,6 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::nomination::{Sex, shown_building};
 use yepiao_assembly::term::Office;
-use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::record::Edition;
@@ -20,7 +19,7 @@ use yepiao_flows::voting::reports::filing::remarks::list_remarks;
 use yepiao_flows::voting::reports::notices::{self, ResultFigures};
 use yepiao_flows::voting::results::ties::{TieResult, read_tie_break};
 use yepiao_flows::voting::results::{counting, disclosure};
-use yepiao_flows::{Context, Error};
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::poster::{format_percentage, offer_label, verdict_label};
 use yepiao_server::render::workbook::Cell;
 

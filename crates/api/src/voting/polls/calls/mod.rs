@@ -3,15 +3,13 @@
 #[rustfmt::skip]
 mod templates;
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
-use yepiao_election::language::Text;
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_flows::Result;
 use yepiao_flows::voting::balloting::opening::{self, trustees};
 use yepiao_flows::voting::balloting::{check_offer, team};
 use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_flows::voting::guidance::obligations::{CountProgress, UpcomingStep};
 use yepiao_server::prelude::*;
-use yepiao_server::views::polls::BilingualText;
 use yepiao_store::voting::poll_step::StepAction;
 
 /// A call that the poll needs.

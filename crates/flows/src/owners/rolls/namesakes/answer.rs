@@ -1,15 +1,11 @@
 //! Saves the answers about namesakes. All answers in a request create at most one version, because
 //! a version of a large roll takes seconds.
 
-use std::collections::{BTreeSet, HashMap};
-
 use yepiao_election::roll::{Identity, IdentityKind};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_namesake;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;

@@ -10,16 +10,12 @@ mod answer;
 mod search;
 mod shared_phone;
 
-use std::collections::HashMap;
-
 pub use answer::{Answer, Verdict, save_answers};
 pub use search::{Namesake, Question};
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_store::owners::{roll, roll_namesake};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::rolls::{contact, version};
 
 /// The id of the last answer about each right holder.

@@ -1,6 +1,5 @@
 //! Finds the namesakes in one pass over the roll, without comparing owners in pairs.
 
-use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use yepiao_assembly::spelling::name;

@@ -1,7 +1,5 @@
 //! Finds the namesakes whom staff can accept as one person without asking each of them.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_assembly::spelling::name;
 
 use crate::base::prelude::*;

@@ -6,8 +6,6 @@
 
 mod messages;
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::roll_import::single::{
     self, Objection, OwnerCells, OwnerReading, ReadOwner, UnitCells,
 };

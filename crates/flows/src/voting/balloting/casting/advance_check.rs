@@ -10,16 +10,15 @@ use yepiao_store::owners::{check_request, identity_check};
 use yepiao_store::voting::cast_session::CastSession;
 use yepiao_store::voting::voter;
 
-use crate::accounts::audit::{self, Action};
-use crate::accounts::roles::{self, Role};
-use crate::base::prelude::*;
+use crate::Permission;
+use crate::accounts::roles;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::claims::{Proof, keys};
 use crate::owners::identity_checks::requests::{self, WaitingRequest};
 use crate::owners::identity_checks::{self, Check, NewCheck};
 use crate::owners::pass::{self, Owner};
 use crate::owners::remembered::MAX_OWNERS;
-use crate::owners::rolls::{self, version};
+use crate::owners::rolls::version;
 use crate::voting::balloting::casting::factor::confirm_session;
 use crate::voting::balloting::casting::holders::Household;
 use crate::voting::balloting::casting::session::{IdentifiedVoter, load_active_session};
@@ -27,8 +26,7 @@ use crate::voting::balloting::casting::{CastingPoll, ballot_access};
 use crate::voting::balloting::check_offer;
 use crate::voting::balloting::enrolments::{link, review};
 use crate::voting::convening::log::attestation::Attestation;
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// An action that a witness can take on a request.
 #[derive(Clone, Copy)]

@@ -1,20 +1,17 @@
 //! Decides whether an advance identity check opens a ballot. The ballot itself, the owner's pages
 //! and the staff's list all ask here, so they cannot disagree.
 
-use std::collections::HashMap;
-
 use yepiao_election::package::extent_covers;
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::voter::Voter;
 
-use crate::base::prelude::*;
 use crate::owners::identity_checks::{BallotAccess, Check, VALID_FOR};
 use crate::owners::pass::Owner;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::balloting::casting::holders::{self, ExpectedOwners, Household};
 use crate::voting::balloting::casting::independence::{self, WitnessRules};
 use crate::voting::balloting::{check_offer, late_owners};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Whether a check was made for one of the voter's flats or right holders. It uses the key that the
 /// owner had at the check, so an ID number that was added later opens no other ballot.

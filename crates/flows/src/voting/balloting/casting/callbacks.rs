@@ -7,14 +7,10 @@ use yepiao_store::TextEnum as _;
 use yepiao_store::voting::voter;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::balloting::casting::holders;
 use crate::voting::balloting::casting::requests::{self, RequestKind, Way, accepts_requests};
 use crate::voting::balloting::check_offer;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 const CALLBACKS_COLUMN: &str = "voter_requests.callbacks";
 /// Maximum number of phone numbers that can be left with one request.

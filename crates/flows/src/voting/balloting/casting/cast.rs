@@ -1,8 +1,6 @@
 //! Appends the ballots of many polls to their logs in one transaction, signs receipts and tells the
 //! voters.
 
-use std::collections::{BTreeMap, HashMap};
-
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::group::Encoding;

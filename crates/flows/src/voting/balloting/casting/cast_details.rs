@@ -9,11 +9,10 @@ use yepiao_election::roll::MaskedVoter;
 use yepiao_election::rules::Identification;
 use yepiao_store::voting::{ballot, log as logs, paper, voter};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::participants;
 use crate::voting::convening::log;
 use crate::voting::convening::log::attestation::Attestation;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// One of the flat's voters, with every ballot logged in their name.
 pub struct VoterCasts {

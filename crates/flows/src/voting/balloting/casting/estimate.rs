@@ -1,13 +1,10 @@
 //! Accounts for the envelopes in the closed ballot boxes, which the recorded turnout lacks.
 
-use yepiao_election::weight::Weight;
-use yepiao_store::text_enum;
 use yepiao_store::voting::{home, paper};
 
 use crate::voting::balloting::casting::turnout::{self, Turnout};
 use crate::voting::balloting::doors::ticks::{self, TickStage};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 text_enum! {
     pub enum Coverage { Unknown, Partial }

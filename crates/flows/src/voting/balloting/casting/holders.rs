@@ -4,21 +4,18 @@
 //! The answer is the living owners on the frozen roll, with the changes that two people have
 //! [approved](late_owners) since. A change that is still waiting neither gives nor takes a vote.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{self, Counting, IdentityKind, Roll, UnitUse, masked_name};
 use yepiao_election::rules::Identification;
 use yepiao_store::voting::log as log_rows;
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::base::prelude::*;
 use crate::owners::rolls::lookup::{self, VoterCriteria};
-use crate::owners::rolls::{self, Owner, Unit, UnitContent, unknown, voting_names};
+use crate::owners::rolls::{Owner, Unit, UnitContent, unknown, voting_names};
 use crate::voting::balloting::late_owners::{self, OwnerChange, has_name};
 use crate::voting::balloting::opening;
 use crate::voting::convening::log;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<OwnerId>> {
     Ok(column::from_json("poll_voters.holders", &voter.holders)?)

@@ -6,12 +6,10 @@ use yepiao_store::owners::identity_check::CheckRow;
 use yepiao_store::voting::voter;
 
 use crate::accounts::history::Histories;
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, Span, TwoPeople};
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::slip_handlers::SlipHandlers;
 use crate::voting::balloting::team;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Loads the witness of a stored check, with the name and links that they had at the time.
 pub(crate) fn identify_witness(

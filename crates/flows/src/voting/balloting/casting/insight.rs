@@ -1,9 +1,7 @@
 //! Decides which staff may learn who has taken part.
 
-use crate::accounts::roles::Role;
 use crate::voting::balloting::casting::independence;
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Refusal, Result};
+use crate::voting::convening::prelude::*;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Insight {

@@ -1,22 +1,18 @@
 //! Finds the counted electronic ballots whose witness could have handled the slip, or given the
 //! second approval, with another account, and so could have cast them alone.
 
-use std::collections::HashMap;
-
 use yepiao_election::channels::approval::IN_ADVANCE;
 use yepiao_election::rules::Identification;
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{ballot, log as logs, voter};
 
-use crate::accounts::audit::Action;
 use crate::accounts::two_people::Span;
-use crate::base::prelude::*;
 use crate::owners::identity_checks::{self, VALID_FOR};
 use crate::voting::balloting::casting::holders::parse_holder_keys;
 use crate::voting::balloting::casting::slip_handlers::SlipHandlers;
 use crate::voting::balloting::team::pairs::{Act, LoggedActs, Pairs};
 use crate::voting::convening::log::{self, attestation};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 struct WitnessedBallot {
     voter: i64,

@@ -54,12 +54,10 @@ use yepiao_election::parameters::Election;
 use yepiao_election::rules::RuleSet;
 use yepiao_store::voting::log as logs;
 
-use crate::CommunityAccess;
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, ParsedOpening};
 use crate::voting::convening::log;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::shares::{self, ShareTable};
 
 /// The approximate size of a cached poll, excluding its voters. It covers the questions, rules,

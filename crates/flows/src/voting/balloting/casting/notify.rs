@@ -6,8 +6,6 @@
 //! is stored as failed, so that staff see it. A missing or unusable number does not stop other
 //! messages or undo the event that the message reports.
 
-use std::collections::HashSet;
-
 use yepiao_assembly::message::kind::Kind;
 use yepiao_store::voting::voter::Voter;
 

@@ -13,15 +13,13 @@ use yepiao_election::rules::Identification;
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::voting::{cast_session, slip, voter};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::base::token;
 use crate::voting::balloting::casting::factor::{
     check_level_allowed, code_subject, confirm_session, load_for_level,
 };
 use crate::voting::balloting::casting::{CastingPoll, id_digits};
 use crate::voting::convening::log::attestation::Attestation;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// Limits how many references one voter can request, across all sessions.
 const REFERENCE_LIMIT: RateLimit =

@@ -10,12 +10,11 @@ use yepiao_election::rules::Calendar;
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, poll};
 
-use crate::base::prelude::*;
 use crate::owners::pass::Owner;
 use crate::voting::balloting::casting::holders::parse_holder_keys;
 use crate::voting::balloting::paper::list_replacements;
 use crate::voting::convening::log;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The phases in which an owner can still vote again or object.
 const SHOWN_PHASES: [Phase; 4] = [Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];

@@ -6,23 +6,19 @@
 //! section 16). The list shows neither the choices nor who voted on paper. If only a few voted on
 //! paper, the paper totals would reveal their choices.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
 use yepiao_election::extract::Extract;
 use yepiao_election::log::note::NoteSigner;
 use yepiao_election::roll::{MaskedRoll, MaskedVoter};
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::{log, voter};
 
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
 use crate::owners::masked_lists::{self, MaskedList};
-use crate::owners::rolls;
 use crate::voting::balloting::casting::turnout::{self, voted_credentials};
 use crate::voting::balloting::late_owners;
 use crate::voting::convening::log::{Purpose, check_may_sign, note_signer};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 pub struct Participants {
     /// When the result was published.

@@ -4,8 +4,7 @@ use yepiao_store::voting::log;
 
 use crate::accounts::events::EventType;
 use crate::voting::balloting::casting::turnout::{self, Turnout};
-use crate::voting::convening::polls;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// Checks the polls whose turnout this transaction has written, and whose logs it therefore holds.
 /// Unless one of them reaches its quorum, this needs no query.

@@ -4,23 +4,17 @@
 //! are. To avoid pressuring voters, a requested reminder is sent once, and a stairwell is reminded
 //! at most every three days.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::message::quiet::Purpose;
 use yepiao_store::accounts::community;
 use yepiao_store::voting::reminder;
 pub use yepiao_store::voting::reminder::StairReminder;
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
 use crate::base::limits::STAIR_REMINDER_DAYS;
-use crate::base::prelude::*;
 use crate::owners::send_times;
 use crate::voting::balloting::casting::{CastingPoll, notify, session, turnout};
 use crate::voting::balloting::doors::ticks;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// How long before the end of voting a requested reminder is sent: two days.
 const LEAD_TIME: TimeDelta = TimeDelta::days(2);

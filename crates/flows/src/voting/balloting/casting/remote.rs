@@ -32,14 +32,12 @@ use yepiao_store::owners::code;
 use yepiao_store::voting::release::{self, CredentialSecret};
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::balloting::casting::factor::{self, ID_DIGITS_LIMIT};
 use crate::voting::balloting::casting::{check_voting_runs, holders, id_digits};
 use crate::voting::balloting::opening::{slips, voters};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// After a credential is released, a session can be started without another code for this long.
 /// This equals the lifetime of a code.

@@ -5,21 +5,16 @@
 //! request for any flat.
 
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::text_enum;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, poll, poll_staff, slip_delivery, voter};
 
-use crate::CommunityAccess;
 use crate::accounts::buildings::normalize_buildings;
-use crate::accounts::roles::Role;
 use crate::accounts::staff;
-use crate::base::prelude::*;
 use crate::owners::pass::{self, Owner};
 use crate::voting::balloting::casting::callbacks;
 use crate::voting::balloting::casting::requests::{self, RequestDetails, RequestKind, Way};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// A ticket's lifetime, which is longer than any voting period.
 const TICKET_TTL: TimeDelta = TimeDelta::days(120);

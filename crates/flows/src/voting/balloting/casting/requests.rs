@@ -8,24 +8,18 @@
 //! somebody marks it as done, or voting ends. Casting a vote closes none: the staff would learn who
 //! has voted by watching which requests disappear.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::message::set::Decision;
 use yepiao_election::log::opening::Maker;
 use yepiao_election::rules::Identification;
-use yepiao_store::text_enum;
 use yepiao_store::voting::voter;
 pub use yepiao_store::voting::voter_request::RequestKind;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::{messages, rolls};
+use crate::owners::messages;
 use crate::voting::balloting::casting::callbacks::{self, Callback};
 use crate::voting::balloting::casting::{CastingPoll, factor, session};
 use crate::voting::balloting::opening::{addresses, voters};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;

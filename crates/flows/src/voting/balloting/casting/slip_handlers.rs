@@ -5,8 +5,6 @@
 //! Recording a delivery counts because that person had the serial and could otherwise name a
 //! colleague as the deliverer.
 
-use std::collections::{BTreeSet, HashMap};
-
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::slip_delivery::{self, Delivery};
 use yepiao_store::voting::visit::{self, Outcome, Visit};

@@ -2,23 +2,17 @@
 //! allows it. Staff who go from door to door can see it by building and stairwell. It never
 //! includes the voters' choices, which the service cannot know.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
-
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::outcome::least_participation;
 use yepiao_election::rules::{LiveTurnout, RuleSet};
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::log::{self, TurnoutRow};
 use yepiao_store::voting::{home, voter};
 
-use crate::CommunityAccess;
-use crate::accounts::communities;
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::estimate::{self, Estimate};
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::casting::{CastingPoll, load_opened_poll};
 use crate::voting::balloting::doors::flats::Stairwell;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Number of leaves or voters read per query.
 const BATCH_SIZE: i64 = 2000;

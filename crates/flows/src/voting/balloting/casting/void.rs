@@ -6,13 +6,10 @@ use yepiao_assembly::message::kind::Kind;
 use yepiao_election::log::leaf::Entry;
 use yepiao_store::voting::{log as logs, voter};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::fields;
 use crate::voting::balloting::casting::notify_voters;
 use crate::voting::balloting::paper;
 use crate::voting::convening::log;
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::voting::convening::prelude::*;
 
 /// Maximum length of the reason, in characters.
 const MAX_REASON_LEN: usize = 400;

@@ -11,10 +11,7 @@ use yepiao_election::serial::Serial;
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::Person;
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::factor::{
     MAX_ATTEMPTS, check_level_allowed, confirm_session,
 };
@@ -24,7 +21,7 @@ use crate::voting::balloting::casting::{independence, load_opened_poll};
 use crate::voting::balloting::opening;
 use crate::voting::balloting::opening::slips::{self, SlipLookup};
 use crate::voting::convening::log::attestation::Attestation;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// Returns the flat and the names to compare with the document. The access is logged.
 pub fn look_up(

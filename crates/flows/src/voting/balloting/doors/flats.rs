@@ -1,12 +1,8 @@
 //! Lists a poll's voters by flat, so that an owner of several flats appears in each stairwell.
 
-use std::collections::HashMap;
-
 use yepiao_store::voting::voter::{self, VoterAddresses};
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// A building, and a stairwell in it.
 pub type Stairwell = (String, String);

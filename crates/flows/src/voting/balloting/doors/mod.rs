@@ -10,8 +10,6 @@ pub mod ticks;
 pub mod unreachable;
 pub mod visits;
 
-use std::collections::{BTreeSet, HashMap};
-
 use visits::Outcome;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::account;
@@ -19,8 +17,6 @@ use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, visit};
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::callbacks;
 use crate::voting::balloting::casting::request_states::{self, RequestState};
 use crate::voting::balloting::casting::requests::{self, RequestKind, Way};
@@ -28,7 +24,7 @@ use crate::voting::balloting::opening::deliveries::{
     self, DeliveryMethod, Filter, SlipSummary, State,
 };
 use crate::voting::balloting::opening::slips;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Number of households read per query.
 const BATCH_SIZE: i64 = 1000;

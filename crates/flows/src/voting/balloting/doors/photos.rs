@@ -8,13 +8,10 @@ use yepiao_store::base::stored_bytes;
 use yepiao_store::voting::visit;
 pub use yepiao_store::voting::visit::PhotoRule;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
 use crate::base::files::room::{self, Allowance};
-use crate::base::prelude::*;
 use crate::voting::balloting::opening::deliveries;
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 const PHOTO_COLUMN: &str = "door_photos.sealed";
 

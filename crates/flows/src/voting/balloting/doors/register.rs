@@ -1,16 +1,11 @@
 //! The register of deliveries (送达登记表). For each voter, it shows how and to whom the slip was
 //! delivered, or the failed attempts.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
-
 use yepiao_store::accounts::account;
 use yepiao_store::voting::voter::VoterSummary;
 use yepiao_store::voting::{paper, unreached};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls::{self, unknown};
+use crate::owners::rolls::unknown;
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::doors::Household;
 use crate::voting::balloting::doors::photos::{self, PhotoRule};
@@ -19,7 +14,7 @@ use crate::voting::balloting::doors::visits::Recipient;
 use crate::voting::balloting::late_owners;
 use crate::voting::balloting::opening::deliveries::Filter;
 use crate::voting::balloting::paper::hand_out_lists::{self, Citation};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// One voter's row in the delivery register.
 pub struct RegisterRow {

@@ -5,23 +5,17 @@
 //! missing. Ticks are not stored as visits, because the filed register of deliveries lists those,
 //! and must not show who voted on paper.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
-
 use yepiao_election::disclosure::Addendum;
-use yepiao_store::text_enum;
 use yepiao_store::voting::box_tick::{self, Tick};
 use yepiao_store::voting::{home, voter};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::owners::rolls::unknown;
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::doors::flats::{self, Flat};
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::balance::{self, BoxState};
 use crate::voting::balloting::paper::{closing, seals};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 text_enum! {
     pub enum TickStage { NoBoxes, BeforeVoting, Entering, BoxesOpened, BoxesEmptied }

@@ -3,16 +3,13 @@
 //! The list of flats is parsed from the frozen text, because staff may edit the draft and only the
 //! posted text is binding.
 
-use std::collections::{BTreeSet, HashMap};
-
 use yepiao_assembly::notice::Part;
 
-use crate::base::prelude::*;
 use crate::voting::balloting::doors::Household;
 use crate::voting::balloting::doors::visits::Outcome;
 use crate::voting::balloting::opening::deliveries::State;
 use crate::voting::convening::notice_records;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Maps each flat listed in a frozen notice to the time when that notice became posted at all
 /// places.

@@ -5,21 +5,17 @@
 //! report the same slip, the first report is recorded as the delivery. The second is marked as a
 //! conflict until one of the two is withdrawn.
 
-use std::collections::BTreeMap;
-
 pub use yepiao_store::voting::visit::Outcome;
 use yepiao_store::voting::visit::{self as rows, Visit};
 use yepiao_store::voting::{paper, reminder, slip, voter};
 
-use crate::accounts::audit::{self, Action};
+use crate::Permission;
 use crate::base::files::{SanitisedFile, room};
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::reminders;
 use crate::voting::balloting::casting::requests::{self, RequestKind};
 use crate::voting::balloting::doors::{Household, load, photos};
 use crate::voting::balloting::opening::deliveries::{self, CorrectionReason};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 const RECIPIENT_COLUMN: &str = "door_visits.recipient";
 const MAX_HOUSEHOLD_VISITS: i64 = 100;

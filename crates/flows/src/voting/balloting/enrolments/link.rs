@@ -10,9 +10,7 @@ use yepiao_store::owners::enrolment::{self, OpenedBallot};
 use yepiao_store::voting::slip;
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
 use crate::owners::claims::keys;
 use crate::owners::identity_checks::{self, Check};
 use crate::voting::balloting::casting::holders::Household;
@@ -20,7 +18,7 @@ use crate::voting::balloting::casting::{ballot_access, check_voting_runs, indepe
 use crate::voting::balloting::check_offer;
 use crate::voting::balloting::opening::slips::SlipLookup;
 use crate::voting::balloting::opening::{self, voters};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 pub struct BallotLink {
     /// The flat to which the slip is addressed.

@@ -1,21 +1,18 @@
 //! The one queue of registrations, corrections and changes of number, oldest first.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_store::owners::claim::ClaimStatus;
 use yepiao_store::owners::enrolment::{self, Unfinished, Way};
 use yepiao_store::owners::roll;
 use yepiao_store::upkeep::task;
 
-use crate::base::prelude::*;
+use crate::Permission;
 use crate::owners::claims::{self, photo};
 use crate::owners::identity_checks::VALID_FOR;
 use crate::owners::pass::Owner;
 use crate::owners::rolls::{Unit, voting_names};
 use crate::voting::balloting::enrolments::review;
 use crate::voting::balloting::enrolments::standing::{self, Stage, Standing};
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// Staff have a day to review a registration.
 const REVIEW_DUE: TimeDelta = TimeDelta::days(1);

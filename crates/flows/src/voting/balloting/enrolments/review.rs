@@ -3,29 +3,24 @@
 
 use yepiao_election::channels::approval::Method;
 use yepiao_store::accounts::{community, membership};
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::voting::voter;
 
+use crate::Permission;
 use crate::accounts::access;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::guards;
 use crate::accounts::events::{self, EventType};
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::TwoPeople;
-use crate::base::prelude::*;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::claims::{self, ClaimDetails, RollChange, photo};
 use crate::owners::identity_checks::{self, NewCheck, RevocationScope};
 use crate::owners::pass::Owner;
-use crate::owners::rolls;
 use crate::voting::balloting::casting::{advance_check, ballot_access, independence};
 use crate::voting::balloting::check_offer;
 use crate::voting::balloting::enrolments::standing::{self, Stage, Standing};
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// Whether an account's owner faces a recall, works for the property company or has a stake in a
 /// running poll. Such a person decides nothing about a registration.

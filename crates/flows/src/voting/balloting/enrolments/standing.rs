@@ -1,8 +1,6 @@
 //! Works out where a registration stands. Nothing of this is stored, so an approval stops counting
 //! as soon as its approver handles the owner's slip or becomes a candidate.
 
-use std::collections::{BTreeSet, HashMap};
-
 use yepiao_election::channels::approval::Method;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, RejectionReason};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};

@@ -9,8 +9,6 @@ mod proposals;
 mod published;
 mod review;
 
-use std::collections::{BTreeSet, HashMap, HashSet};
-
 pub use proposals::is_left_out;
 pub(crate) use proposals::{follow_roll, has_vote, request_review};
 pub use published::{Disclosure, list_disclosures};

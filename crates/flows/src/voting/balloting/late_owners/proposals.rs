@@ -1,24 +1,19 @@
 //! Turns edits of the roll into changes that wait for a second person. Claims, corrections, imports
 //! and restored versions all pass through here.
 
-use std::collections::HashMap;
-
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::Counting;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
 use yepiao_store::voting::poll;
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
 use crate::owners::claims;
-use crate::owners::rolls::{self, Unit, voting_names};
+use crate::owners::rolls::{Unit, voting_names};
 use crate::voting::balloting::late_owners::{
     ChangeContent, OwnerChange, can_still_vote, group_by_unit, has_name, list_for_units,
 };
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Who made which version of the roll.
 #[derive(Clone, Copy)]

@@ -1,17 +1,14 @@
 //! What lists, notices and the result say about changes of owners.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::roll::Roll;
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
 
 use crate::accounts::history;
-use crate::base::prelude::*;
 use crate::owners::rolls::{unknown, voting_names};
 use crate::voting::balloting::casting::holders::Household;
 use crate::voting::balloting::late_owners::OwnerChange;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 fn list_approved(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<LateOwner>> {
     Ok(late_owner::list(ctx.conn, &poll.row.id, LateOwnerState::Approved, i64::MAX)?)

@@ -5,17 +5,15 @@ use yepiao_store::owners::roll;
 use yepiao_store::voting::late_owner::{self, LateOwnerState};
 use yepiao_store::voting::{cast_session, log, mandate, poll, voter};
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
-use crate::base::prelude::*;
 use crate::base::statement::{Objector, Statement};
 use crate::owners::claims::{self, LateClaim};
-use crate::owners::rolls::{self, Unit};
+use crate::owners::rolls::Unit;
+use crate::reactions;
 use crate::voting::balloting::casting::holders::Household;
 use crate::voting::balloting::late_owners::proposals::list_voting_units;
 use crate::voting::balloting::late_owners::{OwnerChange, can_still_vote, find_claim, has_name};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, reactions};
+use crate::voting::convening::prelude::*;
 
 /// Each change is reviewed by hand, so later ones appear as the first ones are decided.
 const MAX_LISTED: i64 = 20;

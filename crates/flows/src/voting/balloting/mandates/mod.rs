@@ -11,14 +11,11 @@ mod votes;
 pub use record::{NewMandate, record, withdraw};
 pub(crate) use votes::{find_assisted_voters, find_for_envelope, unauthorised_weights};
 use yepiao_store::base::file::File;
-use yepiao_store::text_enum;
 use yepiao_store::voting::mandate::{self, Mandate as Row};
 use yepiao_store::voting::voter;
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
 use crate::voting::convening::documents;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 text_enum! {
     pub enum MandateState { ScanMissing, InForce, Expired, Used, Withdrawn }

@@ -6,20 +6,16 @@ use yepiao_assembly::spelling::name;
 use yepiao_election::roll::{Identity, IdentityKind};
 use yepiao_election::rules::ProxyBan;
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::mandate::MandateKind;
 use yepiao_store::voting::{log, mandate, voter};
 
-use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::{holders, id_digits};
 use crate::voting::balloting::mandates::{
     CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms,
     load,
 };
 use crate::voting::balloting::paper;
-use crate::voting::convening::polls::LockedPoll;
+use crate::voting::convening::prelude::*;
 
 /// The minimum age for acting on behalf of somebody else (民法典 17, 18).
 const ADULT_AGE: i16 = 18;

@@ -1,10 +1,7 @@
 //! Applies mandates to votes: decides whether an agent's envelope is accepted, and adds the mandate
 //! to the record.
 
-use std::collections::HashMap;
-
 use yepiao_election::envelope::{Help, Note, Representation};
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::mandate;
 use yepiao_store::voting::mandate::MandateKind;
 

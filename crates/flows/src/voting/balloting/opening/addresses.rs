@@ -1,8 +1,6 @@
 //! Looks up voters on a frozen list by flat. The table has no index for this and the lookup is
 //! public, so the mapping is cached in memory.
 
-use std::collections::HashMap;
-
 use yepiao_store::voting::voter::{self, VoterAddresses};
 
 use crate::base::cache::Cached;

@@ -6,8 +6,6 @@
 //! retracted, the slip counts as not delivered, but everybody named in the record still must not
 //! confirm the voter. Otherwise somebody could retract their record just before confirming.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
-
 use yepiao_store::StoreError;
 use yepiao_store::accounts::membership;
 use yepiao_store::owners::message;
@@ -16,14 +14,11 @@ use yepiao_store::voting::slip_delivery::{self as rows, Delivery, Retraction};
 pub use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 use yepiao_store::voting::voter::{self, Voter, VoterSummary};
 
-use crate::accounts::audit::{self, Action};
+use crate::Permission;
 use crate::accounts::roles;
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::balloting::casting::requests::{self, RequestKind};
 use crate::voting::balloting::opening::slips;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// How far the deliverer's clock may be ahead of the server's.
 const MAX_CLOCK_SKEW: TimeDelta = TimeDelta::minutes(5);

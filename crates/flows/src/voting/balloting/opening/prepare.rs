@@ -16,14 +16,11 @@ use yepiao_store::voting::opening::{self, CredentialFiles, Opening as Row};
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{timer, trustee, voter};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls;
+use crate::Explanation;
 use crate::voting::balloting::opening::service_key;
 use crate::voting::balloting::opening::voters::{self, CredentialSource, PreparedVoterList};
 use crate::voting::convening::log;
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Explanation};
+use crate::voting::convening::prelude::*;
 
 /// Maximum length of a cosigner's name, in characters.
 const MAX_NAME_LEN: usize = 200;

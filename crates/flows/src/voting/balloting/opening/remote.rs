@@ -17,15 +17,11 @@ use yepiao_store::owners::message::{self, Message};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter;
 
-use crate::accounts::audit::{self, Action};
-use crate::accounts::communities;
 use crate::owners::messages::{self, NewMessage};
-use crate::owners::rolls;
 use crate::voting::balloting::casting::{factor, holders, id_digits};
 use crate::voting::balloting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::voting::balloting::opening::voters;
-use crate::voting::convening::polls::LockedPoll;
-use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
+use crate::voting::convening::prelude::*;
 
 /// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that
 /// its delivery can be tracked.

@@ -8,7 +8,6 @@ use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::log::rules::Rules;
-use yepiao_store::base::cursor::TimeCursor;
 pub use yepiao_store::voting::timer::Timer;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};

@@ -9,13 +9,11 @@
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::json;
 use yepiao_election::participants::custody::Custody;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_key::{self, Purpose};
 
 use crate::voting::balloting::opening::trustees::{self, TrusteeNames};
 use crate::voting::convening::log;
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Error, OptionExt, Result, ResultExt as _};
+use crate::voting::convening::prelude::*;
 
 /// The name under which the service is listed as a trustee.
 const NAME: &str = "本系统";

@@ -4,8 +4,6 @@
 //! when the public URL changes, so their address must stay valid for their poll. Only the service's
 //! own public URL is ever recorded, never an address from a request.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_election::log::opening::Opening;
 use yepiao_store::Connection;
 use yepiao_store::voting::{opening, slip_origin};

@@ -7,23 +7,15 @@
 //! database cannot print slips. A slip whose serial was sent by SMS ([`super::remote`]) is never
 //! printed.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use yepiao_assembly::course::Phase;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::{PollId, SlipId};
 pub use yepiao_store::voting::slip::VoidReason;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter;
-use zeroize::Zeroizing;
 
-use crate::accounts::audit::{self, Action};
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::balloting::opening::voters::{VoterFilter, credential, to_address};
 use crate::voting::balloting::opening::{remote, slip_origins};
-use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::voting::convening::prelude::*;
 
 const SERIAL_COLUMN: &str = "slips.serial";
 /// Maximum number of slips for one voter. A voter who has lost this many slips must use a paper

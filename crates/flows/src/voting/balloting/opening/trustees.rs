@@ -17,11 +17,8 @@ use yepiao_election::trustees::{Item, Trustees};
 use yepiao_store::voting::trustee::{self, KeyCeremony, Message, TrusteeRow};
 use yepiao_store::voting::{opening, poll, team};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::base::token;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Maximum number of trustees in a poll. If there were more, some would probably be absent on the
 /// day of the count.

@@ -7,8 +7,6 @@
 //! public credentials. If the service generates them, the vault encrypts them, each use is in the
 //! audit log, and they are deleted when the poll is final or cancelled.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use rayon::prelude::*;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_crypto::group::Point;
@@ -16,18 +14,14 @@ use yepiao_election::credential::PrivateCredential;
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::{self, Points, PointsFault, Voters};
 use yepiao_election::roll::MaskedVoter;
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::opening;
 use yepiao_store::voting::voter::{self, Voter, VoterList};
 use yepiao_store::{StoreError, TextEnum};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::{phone_changes, rolls};
+use crate::owners::phone_changes;
 use crate::voting::balloting::late_owners;
 use crate::voting::balloting::opening::{slip_origins, slips};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The column that stores the encrypted private credential.
 const CREDENTIAL_COLUMN: &str = "poll_voters.credential";

@@ -1,18 +1,14 @@
 //! Lists what the result must disclose about signed ballots, late boxes and replaced ballots.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
-
 use yepiao_election::disclosure::Addendum;
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::envelope;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::doubles::is_second_envelope;
 use crate::voting::balloting::paper::reissue;
 use crate::voting::balloting::paper::seals::{self, BallotBox};
 use crate::voting::balloting::scales::Scales;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 pub(crate) fn list_addenda(
     ctx: &mut Context<'_>,

@@ -1,16 +1,12 @@
 //! Compares the envelopes that were counted in each box with those that were scanned, and decides
 //! whether the log may close.
 
-use std::collections::HashMap;
-
 use yepiao_election::envelope::Note;
-use yepiao_store::text_enum;
 use yepiao_store::voting::{envelope, paper};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::seals::{self, BallotBox};
 use crate::voting::balloting::paper::{disputes, doubles};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 text_enum! {
     pub enum BoxState { Unconfirmed, Scanning, Balanced }

@@ -5,22 +5,17 @@
 //! whose scan would have been refused, for example to ask who signed it, waits for a teller
 //! ([`super::rejections`]).
 
-use std::collections::HashMap;
-
 use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::receive::{
     Envelope, EnvelopeVerdict, check_acceptable, record_return,
 };
 use crate::voting::balloting::paper::seals::{BallotBox, Statement};
 use crate::voting::balloting::paper::{MAX_ACTS, decrypt_serial, load_voter};
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// A memo which records who signed an uncounted envelope, in case it is judged again.
 #[derive(Serialize, Deserialize)]

@@ -3,12 +3,9 @@
 
 use yepiao_store::voting::memo::MemoKind;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::{balance, check_teller_or_chair, closing};
 use crate::voting::convening::memos::{self, Memo, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added
 /// as new records.

@@ -7,12 +7,10 @@
 use yepiao_election::log::leaf::{Entry, State};
 use yepiao_store::voting::log as logs;
 
-use crate::CommunityAccess;
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::{balance, check_teller_or_chair, disputes};
 use crate::voting::convening::log;
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// How soon after voting the boxes should be emptied. The result discloses a longer delay.
 pub(super) const GRACE_PERIOD: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS);

@@ -6,20 +6,16 @@
 //! objection. The result therefore discloses it, and needs a ruling if the ballot could change the
 //! outcome. Staff cannot remove a vote in this way.
 
-use std::collections::BTreeMap;
-
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::InvalidReason;
 
-use crate::accounts::audit::Action;
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
+use crate::reactions;
 use crate::voting::balloting::paper::receive::{Envelope, Verdict};
 use crate::voting::balloting::paper::{MAX_ACTS, load_voter};
 use crate::voting::balloting::{findings, opening};
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, reactions};
+use crate::voting::convening::prelude::*;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Stage {

@@ -4,16 +4,11 @@
 //! an envelope, so two people can give the leaf to another envelope while all of them are still
 //! sealed. Whoever issued the replacement could have forged it, and so cannot be one of the two.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperReturn};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
 use crate::accounts::history::load_name_at;
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::receive::Envelope;
 use crate::voting::balloting::paper::reissue::is_superseded;
@@ -21,7 +16,7 @@ use crate::voting::balloting::paper::{
     MAX_ACTS, check_teller_or_chair, closing, decrypt_serial, load_voter,
 };
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Somebody's statement about which of a voter's envelopes is genuine.
 #[derive(Clone, Serialize, Deserialize)]

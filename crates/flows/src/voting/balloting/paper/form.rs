@@ -1,20 +1,16 @@
 //! Lists the questions and the paper ballots to print. Only papers that are issued to a voter and
 //! not yet returned are listed.
 
-use std::collections::HashSet;
-
 use yepiao_election::package::Agenda;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request;
 
-use crate::accounts::audit::{self, Action};
 use crate::voting::balloting::casting::callbacks;
 use crate::voting::balloting::opening::voters::VoterFilter;
 use crate::voting::balloting::paper::hand_out::IssuedPaper;
 use crate::voting::balloting::paper::{check_teller, decrypt_serial};
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Refusal, Result};
+use crate::voting::convening::prelude::*;
 
 /// Returns the questions and each voter's latest paper, in the order of the roll. Fails if no
 /// papers were issued. Only the poll's tellers may call this.

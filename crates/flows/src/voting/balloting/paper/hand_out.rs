@@ -5,9 +5,6 @@ use yepiao_election::serial::Serial;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::holders;
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::balloting::opening;
@@ -15,7 +12,7 @@ use crate::voting::balloting::opening::voters::VoterFilter;
 use crate::voting::balloting::paper::{
     SERIAL_COLUMN, check_carrier, check_teller, decrypt_serial, digest, find,
 };
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;

@@ -2,21 +2,16 @@
 //!
 //! Canvassers use these lists, so nothing here may show whether an envelope has come back.
 
-use std::collections::{HashMap, HashSet};
-
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
 use crate::accounts::two_people::Person;
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::balloting::paper::{MAX_ACTS, check_carrier};
 use crate::voting::convening::documents;
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 pub(crate) const FOLDER_PREFIX: &str = "hand-out-";
 

@@ -1,18 +1,15 @@
 //! Lists what the result must disclose about the handling of envelopes and boxes.
 
-use std::collections::BTreeMap;
-
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_store::voting::log as logs;
 use yepiao_store::voting::paper::{self, InvalidReason};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::closing::GRACE_PERIOD;
 use crate::voting::balloting::paper::rejections::Reversal;
 use crate::voting::balloting::paper::seals::{self, BallotBox, Statement};
 use crate::voting::balloting::paper::{balance, boxes, doubles};
 use crate::voting::convening::memos;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Incident>> {
     let mut incidents = list_envelope_incidents(ctx, poll)?;

@@ -3,11 +3,9 @@
 use yepiao_store::voting::envelope;
 use yepiao_store::voting::paper::{self, Paper};
 
-use crate::accounts::audit::Action;
 use crate::voting::balloting::paper::seals;
 use crate::voting::balloting::team::pairs::{Act, LoggedActs, Pairs};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// Returns the numbers of their voters.
 pub(crate) fn list_voters(

@@ -1,14 +1,11 @@
 //! Lists a poll's paper ballots, each with its state.
 
-use yepiao_store::text_enum;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperStatus};
 use yepiao_store::voting::voter;
 
-use crate::CommunityAccess;
-use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::{check_teller, decrypt_serial};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 text_enum! {
     pub enum PaperState { Unused, Issued, HandedOver, Valid, Void, Duplicate }

@@ -45,12 +45,11 @@ use yepiao_election::serial::Serial;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::accounts::roles::Role;
+use crate::Permission;
+use crate::accounts::prelude::*;
 use crate::accounts::two_people::Person;
-use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{Poll, check_no_conflict};
-use crate::{CommunityAccess, Permission};
 
 const SERIAL_COLUMN: &str = "papers.serial";
 /// Maximum number of memos about single boxes, stairwells or envelopes. The usual limit would stop

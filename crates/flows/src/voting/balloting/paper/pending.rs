@@ -7,14 +7,12 @@
 use yepiao_store::voting::envelope::{self, Entry};
 use yepiao_store::voting::paper;
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::Person;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::receive::{Envelope, EnvelopeVerdict};
 use crate::voting::balloting::paper::rejections::Standing;
 use crate::voting::balloting::paper::{decrypt_serial, load_voter};
-use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, OptionExt, Result};
+use crate::voting::convening::prelude::*;
 
 pub(super) fn add(
     ctx: &mut Context<'_>,

@@ -7,22 +7,19 @@ use yepiao_election::channels::line::minute;
 use yepiao_election::envelope::{LaterEntry, Note};
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::Entity;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
 use yepiao_store::voting::voter::Voter;
 use yepiao_store::voting::{envelope as envelopes, log as logs};
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::clock;
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::reissue::{self, Rival};
 use crate::voting::balloting::paper::{check_teller, closing, find, load_voter, replacement};
 use crate::voting::balloting::{casting, mandates, opening};
 use crate::voting::convening::log;
-use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, write_error};
+use crate::voting::convening::prelude::*;
+use crate::write_error;
 
 /// Why the envelope is void; `None` if it is valid.
 pub(super) const fn void_reason(verdict: EnvelopeVerdict) -> Option<InvalidReason> {

@@ -10,8 +10,7 @@ use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 use crate::voting::balloting::paper::doubles::is_second_envelope;
 use crate::voting::balloting::paper::list_replacements;
 use crate::voting::balloting::paper::receive::Envelope;
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// How a second valid envelope relates to the one that is logged for its voter.
 pub(super) enum Rival {

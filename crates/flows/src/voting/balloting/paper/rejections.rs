@@ -6,11 +6,8 @@ use yepiao_store::voting::envelope;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperStatus};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
 use crate::accounts::history::load_name_at;
 use crate::accounts::two_people::TwoPeople;
-use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, is_late, record_return,
@@ -24,7 +21,7 @@ use crate::voting::balloting::paper::{
 };
 use crate::voting::convening::log;
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Reversal {

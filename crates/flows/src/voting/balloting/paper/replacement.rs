@@ -11,13 +11,10 @@ use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::balloting::findings;
 use crate::voting::balloting::paper::{decrypt_serial, disputes};
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::LockedPoll;
+use crate::voting::convening::prelude::*;
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Replacement {

@@ -10,10 +10,7 @@ use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::log as logs;
 use yepiao_store::voting::memo::MemoKind;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
@@ -21,7 +18,7 @@ use crate::voting::balloting::paper::{MAX_ACTS, box_corrections, check_teller_or
 use crate::voting::balloting::team::pairs::Act;
 use crate::voting::convening::log;
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 const MAX_BOXES: usize = 100;
 /// Maximum length of the reason for a correction, in characters.

@@ -4,15 +4,12 @@ use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Invitation};
 use yepiao_store::accounts::{audit, membership};
 
+use crate::Permission;
 use crate::accounts::access;
-use crate::accounts::audit::Action;
 use crate::accounts::history::History;
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Link, LinkCause};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// The acts with which a canvasser vouches for a voter or a proxy.
 const APPROVALS: [Action; 3] =

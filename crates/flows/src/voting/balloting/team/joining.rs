@@ -5,14 +5,10 @@ use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::voting::team::{self as rows, TeamMember};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::history;
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
-use crate::accounts::roles::Role;
-use crate::base::prelude::*;
 use crate::voting::balloting::team::has_role;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Replaces the invitation of a colleague who has not joined yet.
 pub fn renew_invitation(

@@ -9,8 +9,6 @@ mod joining;
 mod naming;
 pub(crate) mod pairs;
 
-use std::collections::BTreeSet;
-
 pub(crate) use canvassers::appoint_invited;
 pub use canvassers::invite_canvasser;
 pub(crate) use joining::admit_invited;
@@ -18,16 +16,11 @@ pub use joining::renew_invitation;
 pub(crate) use naming::copy;
 pub use naming::{Colleague, KeyHolders, Person, TeamInput, appoint};
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
-use yepiao_store::text_enum;
 use yepiao_store::voting::poll_staff;
 use yepiao_store::voting::team::{self as rows, TeamMember};
 
-use crate::accounts::roles::Role;
 use crate::voting::balloting::opening::trustees::{self, Link};
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Result};
+use crate::voting::convening::prelude::*;
 
 pub(crate) const CHAIR_PLACE: i64 = 1;
 

@@ -1,23 +1,15 @@
 //! Appoints or changes a poll's team.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_store::accounts::{account, membership};
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::text_enum;
 use yepiao_store::voting::team::{self as rows, Side, TeamMember};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
 use crate::accounts::invite::InvitationLink;
 use crate::accounts::join::MAX_NAME_LEN;
-use crate::accounts::roles::Role;
-use crate::base::prelude::*;
 use crate::voting::balloting::opening::service_key;
 use crate::voting::balloting::opening::trustees::{self, TrusteeNames};
 use crate::voting::balloting::team::{CHAIR_PLACE, is_teller, joining};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Requiring two of three keys means that no one can decrypt alone and one key can safely be lost.
 const THRESHOLD: u32 = 2;

@@ -1,15 +1,12 @@
 //! Looks back at who took part in the steps that need two people.
 
-use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
 use yepiao_store::accounts::audit;
 
-use crate::accounts::audit::Action;
 use crate::accounts::history::Histories;
 use crate::accounts::two_people::{Person, Span};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// One account's part in a step.
 #[derive(Clone)]

@@ -1,8 +1,6 @@
 //! Reads and writes the log data of many ballots in bulk queries. One query per ballot would take
 //! longer than checking the ballot's proofs.
 
-use std::collections::HashMap;
-
 use yepiao_crypto::group::Encoding;
 use yepiao_election::log::stage::{Lookup, Standing};
 use yepiao_store::Connection;

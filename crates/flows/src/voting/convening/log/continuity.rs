@@ -2,7 +2,6 @@
 //! handles this like a restore. A failover closes all connections, so it is enough to check each
 //! new connection before it writes.
 
-use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use yepiao_election::log::checkpoint::Checkpoint;

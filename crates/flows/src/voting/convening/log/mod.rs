@@ -36,7 +36,6 @@ pub use writer::{DryRun, Writer, dry_run};
 
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
-use yepiao_store::ids::Entity;
 use yepiao_store::voting::log::{self, Log};
 
 use crate::base::prelude::*;

@@ -8,7 +8,6 @@ use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::note::{Note, NoteSigner};
 use yepiao_election::log::tree::{consistency_ranges, inclusion_ranges, root};
 use yepiao_store::Connection;
-use yepiao_store::ids::Entity;
 use yepiao_store::voting::log;
 
 use crate::base::prelude::*;

@@ -18,11 +18,10 @@ use yepiao_election::log::note::{Note, NoteKey};
 use yepiao_store::voting::restoration::{self, RestoredLog};
 use yepiao_store::voting::{log, poll};
 
-use crate::base::prelude::*;
 use crate::voting::convening::log::lost_receipts::{self, SignedReceipt};
 use crate::voting::convening::log::proof::{contains_checkpoint, size};
 use crate::voting::convening::log::{append, parse_hash, to_i64, to_u64};
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// Objections are not in the log, so a checkpoint cannot show that none was lost. Only a gap as
 /// short as that of a failover or a planned move leaves the objection period as it is.

@@ -11,7 +11,6 @@ use yepiao_election::log::tree::{Frontier, leaf_hash, root};
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::checked_sum;
 use yepiao_store::Connection;
-use yepiao_store::ids::Entity;
 use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};
 use yepiao_store::voting::{ballot, voter};
 

@@ -2,13 +2,8 @@
 
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Form, Nomination, Origin};
-use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, FormQueue};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::convening::nominations::duplicates::is_duplicate;
 use crate::voting::convening::nominations::entry::{Target, lock_nomination_or_form};
 use crate::voting::convening::nominations::offices::{RollPerson, find_offices};
@@ -16,7 +11,7 @@ use crate::voting::convening::nominations::{
     Content, Row, StoredNomination, address_for_form, build_circumstances, convert_refusal,
     is_on_roll,
 };
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 const MAX_REASON_LEN: usize = 200;
 

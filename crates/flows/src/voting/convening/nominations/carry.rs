@@ -6,12 +6,11 @@ use yepiao_store::voting::nomination;
 use yepiao_store::voting::nomination::NominationStatus;
 
 use crate::base::files;
-use crate::base::prelude::*;
 use crate::voting::convening::nominations::publish::{list_struck_ids, published_ids, shows_photo};
 use crate::voting::convening::nominations::{
     Kind, Owner, Row, StoredNomination, convert_refusal, load, load_all, seal_content,
 };
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Copies tied candidates and their published photos into the re-vote. `positions` are indices into
 /// the published list.

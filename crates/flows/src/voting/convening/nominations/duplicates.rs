@@ -7,12 +7,9 @@
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::nomination::{self, NominationStatus};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::convening::nominations::review::find_phone_change;
 use crate::voting::convening::nominations::{Content, Row, StoredNomination};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Whether one of `nominations` prevents this holder from being nominated with `new`.
 pub(super) fn is_duplicate(

@@ -6,26 +6,21 @@
 //! only a current owner may serve. A nominee who cannot be found is never removed automatically,
 //! because the roll may be wrong.
 
-use std::collections::BTreeSet;
-
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, OwnedUnit, Ownership};
 use yepiao_store::accounts::community;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::owners::roll;
-use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, NominationStatus};
 use yepiao_store::voting::poll;
 
 use crate::Explanation;
-use crate::base::prelude::*;
-use crate::owners::rolls::{self, holders, lookup};
+use crate::owners::rolls::{holders, lookup};
 use crate::voting::convening::nominations::offices::{RollPerson, is_sitting};
 use crate::voting::convening::nominations::publish::{list_struck_ids, published_ids};
 use crate::voting::convening::nominations::{
     Content, Row, StoredNomination, address_for_form, load_all,
 };
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 text_enum! {
     /// Why a nomination can no longer go on the ballot.

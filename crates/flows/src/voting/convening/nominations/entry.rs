@@ -6,11 +6,7 @@ use yepiao_assembly::nomination::{Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::nomination::NominationStatus;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::owners::rolls::version::NamedHolder;
 use crate::voting::convening::nominations::admission::admit;
 use crate::voting::convening::nominations::duplicates::withdraw_superseded;
@@ -22,7 +18,7 @@ use crate::voting::convening::nominations::{
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
     phase_for_nominees,
 };
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 const NOT_ON_ROLL_MESSAGES: Text = [
     "名册上这一户没有找到这个人。请核对姓名和房号；同一户有同名的，请填证件号码",

@@ -10,16 +10,14 @@ use yepiao_assembly::nomination::{Form, Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::nomination::{self, FormQueue, NominationStatus};
 
-use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::voting::convening::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
     build_circumstances, build_row, check_nominations_open, convert_refusal,
 };
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// The base limit on waiting forms in one poll. See [`Submitter::may_submit`].
 const MAX_WAITING_FORMS: i64 = 500;

@@ -71,10 +71,8 @@ use crate::accounts::events::{self, EventType};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::base::token;
-use crate::owners::rolls;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 const CONTENT_COLUMN: &str = "nominations.content";
 

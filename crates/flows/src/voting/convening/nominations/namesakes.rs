@@ -9,10 +9,9 @@ use yepiao_store::accounts::event::EventKind;
 
 use crate::accounts::history::History;
 use crate::accounts::two_people::Person;
-use crate::base::prelude::*;
 use crate::voting::convening::nominations::offices::{find_phone, is_active};
 use crate::voting::convening::nominations::{StoredNomination, load_all};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The nominations with which staff names are compared.
 pub(crate) struct NomineeNames(Vec<NomineeName>);

@@ -11,14 +11,11 @@ use yepiao_election::serial::Serial;
 use yepiao_store::voting::nomination;
 use yepiao_store::voting::nomination::{NominationStatus, OriginKind};
 
-use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
-use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::Owner;
-use crate::owners::rolls;
 use crate::voting::convening::nominations::carry::{follow_restarts, withdraw_from_restarts};
 use crate::voting::convening::nominations::duplicates::withdraw_superseded;
 use crate::voting::convening::nominations::offices::{RollPerson, find_offices};
@@ -26,7 +23,7 @@ use crate::voting::convening::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, SentForm, StoredNomination,
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll,
 };
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent,
 /// but the reply looks the same.

@@ -8,17 +8,14 @@ use yepiao_assembly::spelling::name;
 use yepiao_assembly::term::{EventKind, Member, Standing};
 use yepiao_election::package::Scope;
 use yepiao_store::accounts::{account, membership};
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::NominationStatus;
 
 use crate::accounts::committee;
 use crate::accounts::join::PHONE_COLUMN;
-use crate::accounts::roles::{Role, roles_barring_candidacy};
-use crate::base::prelude::*;
+use crate::accounts::roles::roles_barring_candidacy;
 use crate::voting::convening::nominations::eligibility::derive_name_key;
 use crate::voting::convening::nominations::{Content, StoredNomination, load_all};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Maximum number of memberships to read. No community has this many.
 const MAX_STAFF: i64 = 1000;

@@ -16,15 +16,12 @@ use yepiao_election::package::{AgendaItem, Candidate, Warning, agenda_warnings};
 use yepiao_store::voting::candidate_draw::{self, Draw as Row};
 use yepiao_store::voting::nomination::NominationStatus;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::voting::convening::nominations::eligibility::{
     DoubtedCandidate, TracedNomination, check_candidates, list_doubts, trace,
 };
 use crate::voting::convening::nominations::offices::RollPerson;
 use crate::voting::convening::nominations::{build_circumstances, load_all};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 pub(super) struct AcceptedCandidate {
     pub(super) id: NominationId,

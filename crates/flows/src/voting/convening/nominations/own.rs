@@ -4,20 +4,17 @@
 //! be a week old before it can be used to edit or withdraw a nomination. When a number changes, the
 //! old number is notified and the owner is signed out.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::voting::nomination::{self, NominationStatus};
 
 use crate::base::expiry;
 use crate::base::limits::NEW_NUMBER_WAIT_DAYS;
-use crate::base::prelude::*;
 use crate::owners::pass::{self, Owner};
-use crate::owners::{phone_changes, rolls};
+use crate::owners::phone_changes;
 use crate::voting::convening::nominations::nominee::{add_self_nomination, save_consent};
 use crate::voting::convening::nominations::{
     FormInput, Row, StoredNomination, check_nominations_open,
 };
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 pub struct ListedNomination {
     pub row: Row,

@@ -7,7 +7,6 @@ use yepiao_store::voting::candidate_order::{self, Order, OrderRule};
 use yepiao_store::voting::nomination::NominationStatus;
 
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::voting::convening::nominations::offices::find_staff;
 use crate::voting::convening::nominations::order::{
     AcceptedCandidate, accepted_candidates, order_by_draw, order_by_strokes,
@@ -15,8 +14,8 @@ use crate::voting::convening::nominations::order::{
 use crate::voting::convening::nominations::{
     FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
 };
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Explanation, InvalidField};
+use crate::voting::convening::prelude::*;
+use crate::{Explanation, InvalidField};
 
 /// The method for ordering the candidates.
 pub enum OrderMethod<'p> {

@@ -8,15 +8,11 @@ use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::membership::Role;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
-use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus};
 
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::owners::claims::{self, Approval};
 use crate::owners::{messages, phone_changes};
 use crate::voting::convening::nominations::admission::{FormState, admit, classify_form};
@@ -31,8 +27,8 @@ use crate::voting::convening::nominations::offices::{
 use crate::voting::convening::nominations::{
     Content, StoredNomination, convert_refusal, load, load_all,
 };
-use crate::voting::convening::polls;
-use crate::{CommunityAccess, Explanation, Permission};
+use crate::voting::convening::prelude::*;
+use crate::{Explanation, Permission};
 
 /// A page of a poll's nominations without personal data, oldest first.
 pub fn page(

@@ -6,12 +6,9 @@
 
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::term::ownership::{Holding, OwnedUnit, Ownership};
-use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::NominationStatus;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::rolls::{self, holders, lookup, version};
 use crate::owners::{claims, messages};
 use crate::voting::convening::nominations::StoredNomination;

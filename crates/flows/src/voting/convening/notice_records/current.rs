@@ -1,15 +1,12 @@
 //! Tracks the notice for the poll's current publication: where it is posted, and which places have
 //! no photo of it yet. The legal publication period depends on this.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords};
 use yepiao_assembly::notice::{self, Kind};
 use yepiao_store::voting::notice as rows;
 
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records::{Notice, posting_summary, summarize_postings};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 const MAX_LISTED_PLACES: usize = 5;
 

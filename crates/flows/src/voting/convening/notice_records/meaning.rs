@@ -3,9 +3,8 @@
 
 use yepiao_assembly::notice::{Kind, Part};
 
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records::Notice;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// A notice's metadata. Notices from earlier releases have none of these fields.
 #[derive(Debug, Default, Serialize, Deserialize)]

@@ -12,12 +12,11 @@ use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
 use yepiao_assembly::notice::{self, Kind};
 use yepiao_assembly::relay::{Body, Enterer, list_signers};
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::voting::{notice as rows, poll as poll_rows, poll_origin};
 
 use crate::accounts::relay;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// A notice with its parsed columns.
 #[derive(Debug)]

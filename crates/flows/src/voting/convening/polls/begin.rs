@@ -10,7 +10,6 @@ use yepiao_election::package::{
     Part, Scope,
 };
 use yepiao_election::rules::widen_rules;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
 use yepiao_store::voting::poll::{self, Poll as Row};
 

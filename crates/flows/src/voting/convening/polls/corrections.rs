@@ -10,8 +10,7 @@ use yepiao_store::owners::roll;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::published;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, unknown};

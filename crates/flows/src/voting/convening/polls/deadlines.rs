@@ -6,8 +6,7 @@ use yepiao_store::voting::poll_step;
 
 use crate::accounts::community_rules::find_retention_years;
 use crate::base::expiry::{MAX_TERM_YEARS, RECORD_PUBLIC_DAYS, add_days, add_years};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The times at which the data of a poll expire.
 #[derive(Debug, Clone, Copy)]

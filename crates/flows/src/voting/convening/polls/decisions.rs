@@ -5,9 +5,8 @@ use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::governance::duty;
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult, Verdict};
+use crate::voting::convening::prelude::*;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ItemDecision {

@@ -2,9 +2,8 @@
 
 use yepiao_store::voting::poll_step::StepAction;
 
-use crate::Context;
 use crate::accounts::events::{self, EventType};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Emits an event, unless the poll has never been public.
 pub(crate) fn emit_event(ctx: &mut Context<'_>, poll: &Poll, kind: EventType) {

@@ -4,12 +4,9 @@ use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::{audit, membership};
 use yepiao_store::voting::poll_staff;
 
-use crate::accounts::audit::Action;
 use crate::accounts::history::{self, History};
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::LinkCause;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// Treats a canvasser who is about to be appointed like a late arrival if the meeting notice does
 /// not name her. Her inviter could otherwise hide an account from the notice by appointing it later.

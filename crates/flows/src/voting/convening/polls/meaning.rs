@@ -5,9 +5,8 @@ use yepiao_assembly::fund::ShareBasis;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning, list_annexes};
 use yepiao_election::package::AgendaItem;
 
-use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::paper_only::{self, VotingMethod};
-use crate::{Error, Result};
+use crate::voting::convening::prelude::*;
 
 /// Merges the metadata in a request with the stored metadata. Omitted values are kept.
 pub(super) fn merge(

@@ -117,20 +117,17 @@ use yepiao_election::package::{
     Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings,
 };
 use yepiao_election::rules::RuleSet;
-use yepiao_store::accounts::community::{self, Community};
-use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::Entity;
+use yepiao_store::accounts::community;
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::{self, Origin};
 use yepiao_store::voting::poll_step::{self, Step, StepAction};
 use yepiao_store::voting::{published, timer};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action as Entry};
+use crate::accounts::audit::Action as Entry;
+use crate::accounts::prelude::*;
 use crate::accounts::two_people::TwoPeople;
 use crate::accounts::{community_rules, community_search, rehearsal};
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::convening::notice_records::CurrentNotice;
 

@@ -1,14 +1,11 @@
 //! Tracks a poll's convener (召集人) and the earlier polls that it follows or was copied from.
 
-use std::collections::HashMap;
-
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
-use crate::CommunityAccess;
+use crate::accounts::prelude::*;
 use crate::accounts::{committee, relay};
-use crate::base::prelude::*;
 use crate::voting::convening::polls::{Context, LockedPoll, Poll};
 
 impl Poll {

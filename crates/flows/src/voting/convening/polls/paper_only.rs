@@ -7,8 +7,7 @@ use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::place::{BallotLaw, Place};
 use yepiao_election::package::{Agenda, Secrecy};
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// How owners vote. A request leaves out what it does not change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

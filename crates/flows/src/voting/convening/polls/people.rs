@@ -4,8 +4,7 @@ use yepiao_store::voting::team;
 
 use crate::accounts::history::History;
 use crate::accounts::two_people::{Meeting, Person, Span};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 impl Poll {
     pub(crate) fn meeting(&self) -> Meeting<'_> {

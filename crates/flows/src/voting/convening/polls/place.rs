@@ -6,12 +6,9 @@ use yepiao_assembly::place::{Place, PostsChoices, Tellers};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_store::accounts::community;
 use yepiao_store::voting::poll as rows;
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, community_rules};
-use crate::base::prelude::*;
+use crate::accounts::community_rules;
+use crate::accounts::prelude::*;
 use crate::voting::convening::polls::{LockedPoll, Poll, lock_as_system, save, term_guards};
 
 impl Poll {

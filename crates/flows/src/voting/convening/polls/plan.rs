@@ -1,21 +1,18 @@
 //! Proposes a poll's schedule: collects its past dates and passes them to the [`Planner`].
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::NoticeRecord;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::plan::{History, Planner, Stage, Voting};
 use yepiao_election::rules::{CalendarFault, RuleSet};
-use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::community;
 use yepiao_store::voting::poll_step::{self, StepAction};
 
-use crate::accounts::{communities, community_rules};
+use crate::accounts::community_rules;
 use crate::base::law;
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::convening::notice_records;
-use crate::voting::convening::polls::{Context, Poll};
+use crate::voting::convening::polls::Context;
+use crate::voting::convening::prelude::*;
 
 /// Maximum number of steps to load. No real poll has this many.
 const MAX_STEPS: i64 = 10_000;

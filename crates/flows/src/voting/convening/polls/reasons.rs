@@ -1,16 +1,14 @@
 //! The chair's reasons for waiving legal periods, and error messages that explain what a poll still
 //! needs.
 
-use std::collections::BTreeMap;
-
-use yepiao_assembly::course::{Act, CourseRefusal, LegalPeriod, Override, PeriodEvidence, Phase};
+use yepiao_assembly::course::{Act, CourseRefusal, LegalPeriod, Override, PeriodEvidence};
 use yepiao_assembly::english::{describe_deadline, english_date};
 use yepiao_election::outcome::Language;
-use yepiao_store::Timestamp;
 
 use crate::accounts::rehearsal::WAIVER_REASON;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Context, Error, Poll, Refusal};
-use crate::{Explanation, InvalidField, Result};
+use crate::{Explanation, InvalidField};
 
 /// The chair's reasons for waiving legal periods. They are published.
 #[derive(Debug, Clone, Default)]

@@ -7,12 +7,11 @@ use yepiao_assembly::english::english_flat;
 use yepiao_election::package::AgendaFault;
 use yepiao_election::roll::MaskedRoll;
 use yepiao_election::rules::RuleSet;
-use yepiao_store::accounts::community::Community;
 use yepiao_store::owners::roll;
 use yepiao_store::voting::published::{self, PublishedRoll};
 
-use crate::accounts::audit::{self, Action as Entry};
-use crate::base::prelude::*;
+use crate::accounts::audit::Action as Entry;
+use crate::accounts::prelude::*;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::official_totals::OfficialTotals;
 use crate::owners::rolls::replay::{ImportEffect, Replay};

@@ -7,10 +7,9 @@ use yepiao_election::parameters::Question;
 use yepiao_election::record;
 use yepiao_election::rules::Revote;
 
-use crate::accounts::communities;
+use crate::accounts::prelude::*;
 use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
-use crate::base::prelude::*;
 use crate::owners::masked_lists::ROLL_LOADS;
 use crate::owners::rolls::overlaps::{self, FoundOverlaps, Overlap};
 use crate::owners::rolls::replay::Replay;

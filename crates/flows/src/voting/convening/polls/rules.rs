@@ -1,17 +1,16 @@
 //! The rules of one poll: the rule set of its region, with variants chosen before the roll is
 //! published.
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::package::AgendaFault;
 use yepiao_election::rules::{Adjustment, widen_rules};
 
-use crate::accounts::audit::{self, Action as Entry};
-use crate::accounts::communities;
+use crate::accounts::audit::Action as Entry;
 use crate::accounts::community_rules::{apply_changes, parse_rules, rules_for_region};
+use crate::accounts::prelude::*;
 use crate::voting::convening::polls::{
     CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, save,
 };
-use crate::{Result, inconsistent};
 
 impl Poll {
     /// Rewrites the rules in the newest schema. The law that they state stays the same, so this is

@@ -9,10 +9,9 @@ use yepiao_election::package::{Part, extent_label};
 use yepiao_election::roll::Roll;
 
 use crate::Explanation;
-use crate::base::prelude::*;
 use crate::owners::masked_lists::MaskedList;
-use crate::owners::rolls;
-use crate::voting::convening::polls::{Context, Error, Poll, Refusal, current_version_id};
+use crate::voting::convening::polls::{Context, Error, Refusal, current_version_id};
+use crate::voting::convening::prelude::*;
 
 impl Poll {
     /// Returns the title for printouts and lists, including the scope if it is limited.

@@ -10,7 +10,6 @@ pub use yepiao_election::certificate::Verdict;
 use yepiao_election::channels::turnout::Participation;
 use yepiao_election::outcome::Majority;
 use yepiao_election::package::Part;
-use yepiao_election::weight::Weight;
 
 use crate::base::prelude::*;
 

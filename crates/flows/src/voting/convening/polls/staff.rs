@@ -1,11 +1,8 @@
 //! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the
 //! community's staff, and they must have no interest in the outcome.
 
-use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::membership::{self, StaffRow};
-use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_staff::{self, Appointment};
 
@@ -14,11 +11,12 @@ use crate::accounts::history;
 use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::Person;
+use crate::base::prelude::*;
+use crate::reactions;
 use crate::voting::convening::nominations::{self, NomineeNames};
 use crate::voting::convening::polls::{
     CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, late_canvassers, term_guards,
 };
-use crate::{FieldError, Result, reactions};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
 pub fn list_staff(

@@ -6,13 +6,12 @@ use yepiao_assembly::nomination::conflict::Conflict;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaItem, PackageProblem};
 
+use crate::Permission;
 use crate::accounts::committee::{
     self, PollPurpose, find_current, list_recalls, list_running_polls, load_law_and_today,
 };
-use crate::base::prelude::*;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// Maximum length of a public reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;

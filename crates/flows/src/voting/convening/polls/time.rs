@@ -9,8 +9,7 @@
 use yepiao_store::voting::log;
 
 use crate::base::clock;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 
 /// What the meeting's notice announced.
 #[derive(Debug, Clone, Copy)]

@@ -1,7 +1,6 @@
 //! Makes suggested poll titles unique, because slips, ballots and lists identify a poll only by its
 //! title.
 
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;
 
 use crate::base::prelude::*;

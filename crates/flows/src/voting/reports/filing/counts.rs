@@ -2,8 +2,7 @@
 
 use yepiao_store::voting::paper::{self as rows, Count, CountMethod};
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::{self, CountRestart};
 use crate::voting::results::rulings;
 

@@ -2,14 +2,12 @@
 //! certificate and never counted again, so a public printout has no exact area to leak.
 
 use yepiao_election::record::Edition;
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::voter;
 
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::turnout::voted_credentials;
 use crate::voting::balloting::opening;
-use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult, Total};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting;
 use crate::voting::results::disclosure::{self, PrintedDisclosure};
 

@@ -6,8 +6,6 @@ pub mod figures;
 pub mod remarks;
 mod revisions;
 
-use std::collections::{HashMap, HashSet};
-
 pub use revisions::Revisions;
 use yepiao_assembly::course::{self, LegalPeriod};
 use yepiao_assembly::filing::PLATFORM_FOLDER;
@@ -17,9 +15,7 @@ use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{count, memo};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
+use crate::accounts::prelude::*;
 use crate::voting::balloting::paper;
 use crate::voting::convening::memos::{self, Memo, MemoContent};
 use crate::voting::convening::polls::{self, LockedPoll, Poll, WaiverReasons};

@@ -4,22 +4,18 @@
 //! an upload is compared with the current one, so revoking an annulment makes the earlier documents
 //! valid again.
 
-use std::collections::{BTreeSet, HashMap};
-
 use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart, list_keys};
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
 use yepiao_store::base::file::File;
 use yepiao_store::voting::tie_lot;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::convening::chronology::{self, Position};
 use crate::voting::convening::documents;
 use crate::voting::convening::memos::Memo;
-use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::signed_result::{
     ItemKind, SignedResult, Total, parse_payload,
 };
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing::{OfficeEvent, OfficeExchange};
 use crate::voting::results::{counting, rulings};
 

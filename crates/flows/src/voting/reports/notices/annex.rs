@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use yepiao_assembly::notice::Kind;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::certificate::public::{PublicDecision, PublicItem, describe_ranking};
 use yepiao_election::language::Language;
 use yepiao_election::outcome::Subject;
@@ -13,14 +12,12 @@ use yepiao_election::record::Edition;
 use yepiao_election::strike::Strike;
 
 use crate::owners::masked_lists::MaskedList;
-use crate::owners::rolls;
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls::signed_result::{ItemTotals, Verdict};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::shares::{self, ShareTable};
 use crate::voting::reports::filing::figures::{self, CertifiedTotals};
 use crate::voting::results::{counting, disclosure, exact_figures, headline, ties};
-use crate::{CommunityAccess, Context, Error, Result};
 
 /// The reader for whom the attachments are loaded.
 #[derive(Clone, Copy, PartialEq, Eq)]

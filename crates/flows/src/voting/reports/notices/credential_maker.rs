@@ -5,8 +5,7 @@ use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::log::opening::Maker;
 use yepiao_store::voting::voter;
 
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 const BY_SERVICE: &str = "通知单上的二维码由本系统制作，管系统的人在技术上能替没投票的业主投票。";
 const BY_AUTHORITY: &str =

@@ -9,9 +9,8 @@ use crate::voting::balloting::doors;
 use crate::voting::balloting::doors::unreachable::DeliveryNotices;
 use crate::voting::balloting::opening::deliveries::Filter;
 use crate::voting::convening::notice_records::Notice;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices::{self, DraftRequest, DraftUpdate};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Maximum length of the list of flats in one notice, in characters. The rest goes into the next
 /// notice.

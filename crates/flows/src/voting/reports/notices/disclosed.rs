@@ -8,10 +8,9 @@ use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::ruling::Remedy;
 
-use crate::base::prelude::*;
 use crate::voting::convening::chronology;
 use crate::voting::convening::notice_records::{Notice, page};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing::remarks::list_remarks;
 use crate::voting::reports::notices::{prefill, result_changes};
 use crate::voting::results::{counting, disclosure, rulings};

@@ -8,11 +8,10 @@ use yepiao_store::accounts::community;
 use yepiao_store::voting::notice as rows;
 
 use crate::accounts::rehearsal;
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records::{
     Notice, current_publication, page, posting_summary,
 };
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices::disclosed::drop_outdated;
 
 /// The status of a required notice.

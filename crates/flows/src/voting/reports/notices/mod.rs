@@ -38,9 +38,8 @@ pub use write::{
 use yepiao_assembly::notice;
 use yepiao_store::voting::{notice as rows, poll as poll_rows};
 
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records::Notice;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// Returns a page of a poll's frozen notices, oldest first. Fails with [`Error::NotFound`] for a
 /// draft poll that has none.

@@ -11,8 +11,7 @@ use yepiao_assembly::notice::{Kind, Notice, Part};
 use crate::owners::masked_lists::MaskedList;
 use crate::owners::messages::Topic;
 use crate::voting::balloting::casting::participants;
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Error, Result};
+use crate::voting::convening::prelude::*;
 
 /// Whether a notice that is drafted now gets the list as an attachment.
 pub(super) fn is_needed(ctx: &Context<'_>, poll: &Poll, kind: Kind) -> bool {

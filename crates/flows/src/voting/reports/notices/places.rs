@@ -1,19 +1,13 @@
 //! The boards on which a notice is posted, and which of them gets the full copy.
 
-use std::collections::HashSet;
-
 use yepiao_assembly::spelling::address;
 use yepiao_election::roll::UnitUse;
 use yepiao_store::owners::roll_unit;
 use yepiao_store::voting::notice as rows;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::convening::notice_records::meaning::DroppedPlace;
 use crate::voting::convening::notice_records::{self, Notice, load_postings};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices::posting::follow_posting_change;
 
 /// Maximum number of places where a notice is posted.

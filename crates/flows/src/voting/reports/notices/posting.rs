@@ -5,13 +5,11 @@ use yepiao_assembly::pasted::clean_line;
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::voting::notice as rows;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action as Entry};
+use crate::accounts::audit::Action as Entry;
 use crate::base::clock;
 use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records::Notice;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 
 /// How far the photographer's clock may be ahead of the server's.
 const MAX_CLOCK_SKEW: TimeDelta = TimeDelta::minutes(5);

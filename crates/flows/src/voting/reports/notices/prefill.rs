@@ -3,21 +3,17 @@
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Known, OwnerAccess, Part};
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_step::StepAction;
 use yepiao_store::voting::{poll, poll_staff, poll_step};
 
-use crate::accounts::communities;
-use crate::accounts::roles::Role;
 use crate::voting::balloting::paper;
 use crate::voting::balloting::team::{self, MemberState};
 use crate::voting::convening::nominations;
 use crate::voting::convening::notice_records::find_newest_frozen;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::filing::figures;
 use crate::voting::reports::notices::result_text::describe_result;
 use crate::voting::results::{repeat, ties};
-use crate::{CommunityAccess, Context, Result};
 
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
 const MAX_ROWS: i64 = 500;

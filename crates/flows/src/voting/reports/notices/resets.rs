@@ -8,10 +8,9 @@ use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_store::accounts::event::{self, Event, EventKind};
 
 use crate::accounts::history::{self, History};
-use crate::base::prelude::*;
 use crate::voting::convening::notice_records::meaning::AnnouncedReset;
 use crate::voting::convening::notice_records::{Notice, page, posting_summary};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::staffing::{self, StaffQuestionKind};
 
 const DISPLAY: TimeDelta = TimeDelta::days(3);

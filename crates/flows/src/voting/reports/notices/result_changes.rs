@@ -1,9 +1,8 @@
 //! Tells owners how a corrected result differs from the original one.
 
-use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::signed_result::{ItemKind, ItemTotals, Verdict};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::{self, Version};
-use crate::{Context, Result};
 
 /// Returns a line for each item whose outcome has changed, or nothing for an uncorrected result.
 pub(super) fn describe(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {

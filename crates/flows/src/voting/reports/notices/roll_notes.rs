@@ -4,12 +4,11 @@ use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::package::extent_covers;
 use yepiao_election::weight::SquareMetres;
 
-use crate::base::prelude::*;
 use crate::owners::rolls::official_totals::Size;
-use crate::owners::rolls::{self, namesakes, unknown, voting_names};
+use crate::owners::rolls::{namesakes, unknown, voting_names};
 use crate::voting::balloting::late_owners;
 use crate::voting::convening::nominations::{self, FormCounts, RollDoubt};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 /// A notice has to fit on a board, so longer lists are truncated and followed by a total.
 const MAX_LISTED_UNITS: usize = 60;

@@ -6,8 +6,7 @@ use yepiao_election::package::CommitteeItem;
 
 use crate::voting::convening::notice_records::meaning::CommitteePlaces;
 use crate::voting::convening::notice_records::{Notice, find_newest_frozen};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// Makes a call for candidates state the current numbers, however staff have reworded it. `text` is
 /// the text of `draft` that will be frozen.

@@ -3,16 +3,13 @@
 
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_store::accounts::membership;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::team::Side;
 use yepiao_store::voting::{poll_staff, trustee};
 
-use crate::accounts::roles::Role;
 use crate::voting::balloting::opening::service_key;
 use crate::voting::balloting::team::{self, CHAIR_PLACE, MemberState};
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// A notice has to fit on a board, so longer lists are truncated and followed by a total.
 const MAX_NAMES_PER_ROLE: usize = 60;

@@ -8,17 +8,16 @@ use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::{fund, scope};
 use yepiao_store::voting::notice as rows;
 
-use crate::accounts::audit::{self, Action as Entry};
-use crate::base::prelude::*;
+use crate::accounts::audit::Action as Entry;
 use crate::voting::balloting::check_offer;
 use crate::voting::convening::nominations;
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::notice_records::meaning::{CommitteePlaces, NoticeMeaning};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::reports::notices::places::{MAX_PLACES, list_default_places};
 use crate::voting::reports::notices::prefill::{collect_prefill, copy_voting_place};
 use crate::voting::reports::notices::{disclosed, resets, seats};
-use crate::{CommunityAccess, Faults, InvalidField};
+use crate::{Faults, InvalidField};
 
 /// Maximum length of a place's name, in characters.
 const MAX_PLACE_LEN: usize = 60;

@@ -3,9 +3,7 @@
 
 use yepiao_store::voting::count::{self, DueCount};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::{Context, digest_sheet};
 use crate::voting::results::paper_count;
 

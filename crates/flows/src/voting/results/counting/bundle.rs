@@ -9,8 +9,7 @@ use yepiao_election::tally::ElectionResult;
 use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::log as rows;
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::corrections::{
     Version, parse_corrections, read_original_certificate,
 };

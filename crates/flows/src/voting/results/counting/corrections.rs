@@ -7,10 +7,9 @@ use yepiao_election::strike::Strike;
 use yepiao_store::voting::count::{self, Outcome};
 use yepiao_store::voting::{log as log_rows, opening as opening_rows};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::convening::log;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::results::counting::editions::{PublishingKeys, load_turnout};
 use crate::voting::results::counting::{RecordStage, current_record_stage, parse_results};

@@ -8,9 +8,8 @@ use yepiao_election::channels::public_turnout::PublicTurnout;
 use yepiao_election::record::{Edition, PublishError, Publisher, RecordFormat};
 use yepiao_store::voting::log as logs;
 
-use crate::base::prelude::*;
 use crate::voting::convening::log::{self, Purpose};
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::list_effective_strikes;
 use crate::voting::results::counting::source::RecordSource;
 use crate::write_error;

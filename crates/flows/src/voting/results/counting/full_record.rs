@@ -1,12 +1,8 @@
 //! Lets staff and trustees download the files that have exact areas, and logs each download.
 
-use yepiao_store::ids::PollId;
-
-use crate::accounts::audit::{self, Action};
 use crate::voting::balloting::opening::trustees;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::{Version, current_record_stage, load_result};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Checks that a poll of the caller's community has a record, and logs its download.
 pub fn admit_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<()> {

@@ -8,9 +8,8 @@ use yepiao_election::log::leaf::Leaf;
 use yepiao_election::paper::Sheet;
 use yepiao_store::voting::{count, log as logs, paper};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::opening;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::{DueStep, Step, update_supplement};
 use crate::voting::results::disclosure;
 

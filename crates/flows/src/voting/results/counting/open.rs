@@ -1,6 +1,5 @@
 //! Decrypts both sums, computes the result, and audits the record before it is published.
 
-use std::collections::BTreeMap;
 use std::io::{Read, Seek, Write};
 
 use yepiao_assembly::course;
@@ -10,9 +9,7 @@ use yepiao_election::tally::{ElectionResult, Shares, check_share, combine, solve
 use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::log as rows;
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::results::counting::Context;
 use crate::voting::results::counting::begin::load_closed_poll;

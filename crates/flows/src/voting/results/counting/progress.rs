@@ -6,10 +6,9 @@ use yepiao_election::jws::{self, Purpose};
 use yepiao_election::record::Edition;
 use yepiao_store::voting::count::{self, Count};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, trustees};
 use crate::voting::convening::polls::signed_result::SignedResult;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::corrections::{Version, read_original_certificate};
 use crate::voting::results::counting::{Context, Refusal, public_edition};
 

@@ -6,19 +6,18 @@
 
 use std::io::{self, Read, Seek, Write};
 
-use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_crypto::hash::Hasher;
 use yepiao_election::paper::Sheet;
 use yepiao_election::paper::check::content_faults;
 use yepiao_election::record::{Record, RecordReport, audit, audit_editions};
 use yepiao_store::voting::log as logs;
 
-use crate::base::fields;
 use crate::voting::balloting::opening;
 use crate::voting::convening::log;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::OutputFiles;
 use crate::voting::results::paper_count;
-use crate::{Context, Faults, Result, ResultExt as _, write_error};
+use crate::{Faults, write_error};
 
 /// Checks a tally sheet and returns its signed text. Nothing else signs a sheet.
 pub(crate) fn sign_sheet(ctx: &mut Context<'_>, poll: &Poll, sheet: &Sheet) -> Result<String> {

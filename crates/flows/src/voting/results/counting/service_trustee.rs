@@ -5,11 +5,10 @@ use yepiao_election::log::closing::Closing;
 use yepiao_store::voting::{ballot, count, trustee};
 
 use crate::voting::balloting::opening::service_key;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::trustees::{
     accept_shares, accept_signature, load_decrypt_input,
 };
-use crate::{Context, OptionExt, Result, ResultExt as _};
 
 /// Does the trustee's part if the service holds the key. It runs in the transaction that stores the
 /// sums, so a restart cannot leave the count half signed.

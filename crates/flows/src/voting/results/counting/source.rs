@@ -13,13 +13,11 @@ use yepiao_store::voting::ballot::{self, CastMethod};
 use yepiao_store::voting::opening::CredentialFiles;
 use yepiao_store::voting::{log as rows, voter};
 
-use crate::base::prelude::*;
-use crate::owners::rolls;
 use crate::voting::balloting::opening::{self, ParsedOpening};
 use crate::voting::balloting::paper;
 use crate::voting::convening::log;
 use crate::voting::convening::log::attestation::Attestation;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::Context;
 
 /// Number of leaves read in one query.

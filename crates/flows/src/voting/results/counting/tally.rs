@@ -1,7 +1,6 @@
 //! Verifies the valid ballots again, adds them up without decrypting them, and builds the closing
 //! statement for both sums.
 
-use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
@@ -14,9 +13,7 @@ use yepiao_election::rules::Identification;
 use yepiao_store::voting::count::{self, Tally};
 use yepiao_store::voting::log as rows;
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::voting::convening::polls;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::begin::load_closed_poll;
 use crate::voting::results::counting::source::RecordSource;
 use crate::voting::results::counting::{

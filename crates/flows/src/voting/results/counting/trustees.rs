@@ -15,10 +15,8 @@ use yepiao_election::trustees::{Group, Trustees};
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 use yepiao_store::voting::trustee::TrusteeRow;
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, trustees};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::progress::{Progress, load_progress};
 use crate::voting::results::counting::{
     Context, Error, InternalError, Refusal, assemble_closing, parse_statement, record_format,

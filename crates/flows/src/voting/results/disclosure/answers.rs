@@ -1,13 +1,11 @@
 //! Weighs the figures in the answers to upheld objections.
 
-use std::collections::BTreeMap;
-
 use yepiao_election::disclosure::Addendum;
-use yepiao_election::weight::{Weight, checked_sum};
+use yepiao_election::weight::checked_sum;
 use yepiao_store::voting::objection::ObjectionTopic;
 
+use crate::base::prelude::*;
 use crate::voting::balloting::findings::Upheld;
-use crate::{InternalError, Result};
 
 /// A common answer repeats its figure for every objection, but means the same votes.
 #[derive(Default)]

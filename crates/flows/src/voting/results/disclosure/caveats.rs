@@ -7,9 +7,8 @@ use yepiao_election::outcome::{MatterVerdict, Subject};
 use yepiao_store::governance::duty;
 use yepiao_store::voting::{count, log as logs, poll};
 
-use crate::base::prelude::*;
 use crate::voting::convening::polls::signed_result::SignedResult;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 
 const COUNTED_PHASES: [Phase; 4] = [Phase::Counted, Phase::Published, Phase::Final, Phase::Filed];
 

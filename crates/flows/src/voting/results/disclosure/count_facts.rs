@@ -1,14 +1,12 @@
 //! Collects the facts about the voting and the count, before the tally sheet fixes them.
 
 use yepiao_election::disclosure::{Addendum, Facts, Incident};
-use yepiao_election::weight::Weight;
 
 use crate::voting::balloting::scales::Scales;
 use crate::voting::balloting::{doors, late_owners, opening, paper};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::disclosure::{doubts, find_upheld_omissions};
 use crate::voting::results::staffing;
-use crate::{Context, Result};
 
 pub(super) fn collect(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
     let mut facts = Facts { incidents: list_incidents(ctx, poll)?, ..Facts::default() };

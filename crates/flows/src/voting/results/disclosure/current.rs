@@ -1,14 +1,11 @@
 //! Computes a poll's current facts from those at the count and the later events.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::caveat::Caveat;
 use yepiao_election::disclosure::{
     Addendum, Doubt, EarlyEnd, Facts, Incident, PlaceWarning, ShortPeriod,
 };
-use yepiao_election::weight::Weight;
 
-use crate::Result;
+use crate::base::prelude::*;
 use crate::voting::balloting::findings::Upheld;
 use crate::voting::results::disclosure::answers;
 use crate::voting::results::rulings::{self, Ruling};

@@ -1,22 +1,18 @@
 //! Finds the voters whose vote is missing from the count or disputed. Each voter is counted once,
 //! under the most serious doubt that applies.
 
-use std::collections::{BTreeMap, HashMap};
-
 use yepiao_election::disclosure::{Doubt, Facts};
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::log::{self as logs, Log, Participation};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 use yepiao_store::voting::{ballot, voter};
 
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
 use crate::voting::balloting::findings;
 use crate::voting::balloting::paper::list_replacements;
 use crate::voting::balloting::scales::Scales;
 use crate::voting::convening::log::{self, lost_receipts};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// What happened to one voter's ballots.
 #[derive(Default)]

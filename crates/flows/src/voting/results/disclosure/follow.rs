@@ -4,8 +4,7 @@ use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::log::leaf::State;
 use yepiao_store::voting::{log as logs, poll, restoration};
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting;
 use crate::voting::results::disclosure::{find_current, find_logged};
 

@@ -1,18 +1,14 @@
 //! Loads the events that can still change a poll's facts after the count.
 
-use std::collections::BTreeMap;
-
 use yepiao_election::disclosure::{Addendum, Doubt, Facts};
 use yepiao_election::record::RecordFormat;
-use yepiao_election::weight::Weight;
 
 use crate::voting::balloting::{early_end, findings};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting;
 use crate::voting::results::disclosure::current::{ErasableEvents, LaterEvents};
 use crate::voting::results::disclosure::{caveats, lost_entries, omissions, short_periods};
 use crate::voting::results::rulings::{self, oversight};
-use crate::{Context, Result};
 
 impl ErasableEvents {
     pub(super) fn load(

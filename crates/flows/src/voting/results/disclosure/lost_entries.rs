@@ -1,7 +1,5 @@
 //! Finds the votes that a restore from a backup may have lost.
 
-use std::collections::HashMap;
-
 use yepiao_election::disclosure::{Addendum, LostEntries};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;

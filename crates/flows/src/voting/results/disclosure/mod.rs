@@ -33,9 +33,8 @@ use yepiao_store::voting::count;
 use yepiao_store::voting::log::{self as logs, Log};
 
 use self::current::{AtCount, ErasableEvents, LaterEvents};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting;
-use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
 pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {

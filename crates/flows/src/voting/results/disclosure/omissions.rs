@@ -2,20 +2,18 @@
 //! was calculated without them.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use yepiao_election::disclosure::Addendum;
-use yepiao_election::weight::{Weight, checked_sum};
+use yepiao_election::weight::checked_sum;
 use yepiao_store::owners::roll;
 use yepiao_store::voting::objection::ObjectionTopic;
 
 use crate::base::cache::Cached;
-use crate::base::prelude::*;
-use crate::owners::rolls::{self, Unit, voting_names};
+use crate::owners::rolls::{Unit, voting_names};
 use crate::voting::balloting::findings::{self, Upheld};
 use crate::voting::balloting::late_owners;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::disclosure::answers::count_objectors;
 
 /// The running total of the omitted households' areas, largest household first.

@@ -4,8 +4,7 @@ use yepiao_election::disclosure::{Level, Line};
 use yepiao_election::record::Edition;
 
 use super::second_tally;
-use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
+use crate::voting::convening::prelude::*;
 
 /// The Chinese sentences by level, one paragraph each.
 #[derive(Default)]

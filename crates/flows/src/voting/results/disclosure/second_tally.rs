@@ -8,13 +8,12 @@ use yepiao_election::certificate::{
 use yepiao_election::outcome::{CommitteeReading, CommitteeVerdict, MatterVerdict};
 use yepiao_election::record::Edition;
 use yepiao_election::rules::NonResponse;
-use yepiao_election::weight::{SquareMetres, Weight};
+use yepiao_election::weight::SquareMetres;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 
 use super::silent;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting;
 
 const NO_VOTER_LIST: Text = [

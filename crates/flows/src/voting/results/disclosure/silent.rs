@@ -1,16 +1,12 @@
 //! Finds the owners whom a second tally adds to the majority.
 
-use std::collections::HashSet;
-
-use yepiao_election::weight::Weight;
 use yepiao_store::voting::{ballot, paper, unreached, voter};
 
 use crate::base::cache::Cached;
 use crate::voting::balloting::casting::turnout::voted_credentials;
 use crate::voting::balloting::doors::unreachable::DeliveryNotices;
 use crate::voting::balloting::opening::to_address;
-use crate::voting::convening::polls::Poll;
-use crate::{Context, OptionExt, Result};
+use crate::voting::convening::prelude::*;
 
 struct SilentOwners(Weight);
 

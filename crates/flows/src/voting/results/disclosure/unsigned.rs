@@ -4,9 +4,8 @@ use yepiao_election::disclosure::{Addendum, Facts, Line, Remark};
 
 use super::caveats;
 use super::later::can_sign_warnings;
-use crate::base::prelude::*;
 use crate::voting::balloting::early_end;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::{self, Awaited, Ruling, RulingKind};
 use crate::voting::results::{basis, staffing};
 

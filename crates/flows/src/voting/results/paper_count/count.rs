@@ -2,26 +2,21 @@
 //! totals differ, both must submit again. They are told which fields differ, but not the other
 //! teller's numbers. Superseded totals are erased, because their difference can reveal a ballot.
 
-use std::collections::HashSet;
-
 use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
 use yepiao_election::paper::subsets::find_impossible;
 use yepiao_election::paper::{Pile, QuestionTotals, differences};
-use yepiao_election::weight::{SquareMetres, Weight};
-use yepiao_store::text_enum;
+use yepiao_election::weight::SquareMetres;
 use yepiao_store::voting::paper::{self, Count, CountMethod};
 use yepiao_store::voting::{log, voter};
 
-use crate::accounts::audit::{self, Action};
+use crate::InvalidField;
 use crate::accounts::two_people::TwoPeople;
-use crate::base::prelude::*;
 use crate::voting::balloting::{mandates, opening};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::paper_count::recount;
 use crate::voting::results::paper_count::state::{PaperProgress, count_papers_by_state, state};
-use crate::{CommunityAccess, InvalidField};
 
 /// Maximum length of the reason for restarting a count, in characters.
 const MAX_REASON_LEN: usize = 200;

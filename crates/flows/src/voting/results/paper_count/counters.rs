@@ -3,11 +3,9 @@
 
 use yepiao_store::voting::paper;
 
-use crate::CommunityAccess;
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::independence::is_impartial;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings;
 
 /// A colleague who may count.

@@ -11,12 +11,9 @@ use rand_core::Rng as _;
 use yepiao_store::voting::memo::{self, MemoKind};
 use yepiao_store::voting::paper::{self, CountMethod};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::Person;
-use crate::base::prelude::*;
 use crate::voting::convening::memos::{self, Memo, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::count::find_method;
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::paper_count::recount;

@@ -6,16 +6,15 @@
 use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::voting::{count, poll};
 
+use crate::Permission;
 use crate::accounts::access::{self, Caller};
 use crate::accounts::two_people::Person;
 use crate::base::files::{self, Kind, Owner};
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::check_teller;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::count::new_paper_count;
 use crate::voting::results::paper_count::drafts;
 use crate::voting::results::rulings;
-use crate::{CommunityAccess, Permission};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(

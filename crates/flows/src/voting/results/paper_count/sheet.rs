@@ -8,14 +8,11 @@ use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::voting::log as logs;
 use yepiao_store::voting::paper::{self, Count, CountMethod};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::convening::log;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::count::{find_method, parse_totals};
 use crate::voting::results::paper_count::state::{count_papers_by_state, to_teller};
 use crate::voting::results::paper_count::{drafts, recount};

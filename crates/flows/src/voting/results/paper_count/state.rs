@@ -1,14 +1,11 @@
 //! Reports how many paper ballots are in each state and how far their count has progressed. It
 //! never reveals the votes.
 
-use std::collections::BTreeMap;
-
 use yepiao_election::paper::{Serials, Teller};
 use yepiao_store::voting::paper::{self, CountMethod, PaperStatus, Tally};
 
-use crate::base::prelude::*;
 use crate::voting::balloting::paper::{decrypt_serial, is_superseded, list_replacements};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::count::{CountRestart, find_method, parse_restarts};
 use crate::voting::results::rulings;
 

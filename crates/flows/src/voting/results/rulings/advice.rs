@@ -2,8 +2,7 @@
 
 use yepiao_assembly::english::describe_deadline;
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::doubts::Dispute;
 use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{Ruling, RulingKind};

@@ -4,9 +4,7 @@
 use yepiao_store::accounts::audit;
 use yepiao_store::voting::objection::ObjectionDecision;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 pub(super) struct LoggedAnswer {
     pub(super) objection: i64,

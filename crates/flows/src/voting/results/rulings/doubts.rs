@@ -2,13 +2,11 @@
 
 use yepiao_election::disclosure::{Doubt, Facts, Stands};
 use yepiao_election::record::Edition;
-use yepiao_store::text_enum;
 
 use crate::voting::balloting::findings::{self, Upheld};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::{Ruling, RulingKind, list};
 use crate::voting::results::{counting, disclosure};
-use crate::{Context, Refusal, Result};
 
 text_enum! {
     /// What a result is waiting for.

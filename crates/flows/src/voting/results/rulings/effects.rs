@@ -6,10 +6,9 @@ use yepiao_store::voting::objection;
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::accounts::two_people::TwoPeople;
-use crate::base::prelude::*;
 use crate::reactions;
 use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult};
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::{
     Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
 };

@@ -22,8 +22,6 @@ mod overview;
 mod panel;
 mod proposals;
 
-use std::collections::BTreeMap;
-
 pub(crate) use advice::INVITE_SUPERVISOR;
 pub use doubts::{Awaited, find_awaited};
 pub(crate) use doubts::{apply_to_facts, check_settled, has_settled};
@@ -35,15 +33,12 @@ pub(crate) use panel::{check_may_recount, is_on_panel, list_impartial};
 pub(crate) use proposals::drop_outdated_proposals;
 pub use proposals::{confirm, open_scan, propose, save_scan, withdraw};
 use yepiao_election::disclosure::Doubt;
-use yepiao_election::weight::Weight;
-use yepiao_store::text_enum;
 use yepiao_store::voting::paper::Count;
 pub use yepiao_store::voting::ruling::RulingState;
 use yepiao_store::voting::ruling::{self as rows, RulingRow};
 
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 const CONTENT_COLUMN: &str = "rulings.content";
 

@@ -3,8 +3,7 @@
 
 use yepiao_store::TextEnum as _;
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::doubts::Dispute;
 use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{Awaited, Proposal, Ruling, RulingKind, RulingState};

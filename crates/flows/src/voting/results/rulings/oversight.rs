@@ -4,14 +4,10 @@
 //! Rulings still need a supervisor if she locks one out. If she leaves nobody who could overrule
 //! her, the result warns about the objections that she rejects.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_store::voting::memo::MemoKind;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::convening::memos::{self, MemoContent};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::answers::list_answers;
 use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{list, list_impartial};

@@ -1,7 +1,7 @@
 //! Tells a staff member what is in dispute and what they can do about it.
 
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, Poll};
+use crate::Permission;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::rulings::advice::{advise_on_doubt, advise_on_proposal};
 use crate::voting::results::rulings::doubts::Dispute;
@@ -11,7 +11,6 @@ use crate::voting::results::rulings::proposals::{check_confirmer, may_withdraw};
 use crate::voting::results::rulings::{
     Awaited, Ruling, RulingKind, RulingOption, RulingState, list, oversight,
 };
-use crate::{CommunityAccess, Permission};
 
 pub struct Overview {
     pub awaited: Option<Awaited>,

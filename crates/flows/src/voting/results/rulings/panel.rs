@@ -1,20 +1,14 @@
 //! Decides who may propose and confirm a ruling.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_staff;
 
-use crate::accounts::audit::Action;
 use crate::accounts::offices;
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
 use crate::voting::balloting::casting::independence::is_impartial;
 use crate::voting::balloting::findings;
 use crate::voting::convening::nominations::NomineeNames;
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::answers::list_answers;
 use crate::voting::results::rulings::{Ruling, RulingKind, RulingState, oversight};
 

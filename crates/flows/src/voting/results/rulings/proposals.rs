@@ -7,12 +7,9 @@
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::voting::{objection, ruling as rows};
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings::doubts::Dispute;
 use crate::voting::results::rulings::options::{is_open, list_options};
 use crate::voting::results::rulings::panel::{Panel, Requirement};

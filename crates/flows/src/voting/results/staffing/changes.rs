@@ -1,23 +1,19 @@
 //! Lists what a result discloses about the staff: who was added after the meeting notice, which
 //! accounts somebody else could have been using, and how many ballots depend on that.
 
-use std::collections::BTreeSet;
-
 use yepiao_election::disclosure::{Addendum, Incident, IncidentKind};
 use yepiao_store::accounts::audit;
 use yepiao_store::accounts::event::{self, EventKind};
 use yepiao_store::voting::late_owner::{self, LateOwnerState};
 use yepiao_store::voting::voter;
 
-use crate::accounts::audit::Action;
 use crate::accounts::history::History;
 use crate::accounts::two_people::{Link, LinkCause};
-use crate::base::prelude::*;
 use crate::voting::balloting::scales::Scales;
 use crate::voting::balloting::team::pairs::{Act, Pairs};
 use crate::voting::balloting::team::{canvassers, list_workers};
 use crate::voting::balloting::{casting, paper};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 #[derive(Default)]
 struct ChangedAccounts {

@@ -4,11 +4,9 @@ use yepiao_store::accounts::event::{self, EventKind};
 use yepiao_store::accounts::membership;
 use yepiao_store::upkeep::task;
 
-use crate::accounts::roles::Role;
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::prelude::*;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::paper_count;
 use crate::voting::results::rulings::{self, oversight};
 

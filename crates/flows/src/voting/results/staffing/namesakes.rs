@@ -2,18 +2,13 @@
 //! confirmed before the count that they are somebody else. Verifiers let no later log entry clear a
 //! doubt, so a later confirmation must not clear it on the result page either.
 
-use std::collections::BTreeSet;
-
 use yepiao_election::disclosure::Addendum;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::accounts::audit;
-use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_staff;
 
-use crate::accounts::audit::Action;
-use crate::base::prelude::*;
 use crate::voting::convening::nominations::{self, NomineeNames};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// The work that gives somebody a hand in the votes. A known candidate is refused all of it.
 const HANDLING: [Action; 10] = [

@@ -1,21 +1,14 @@
 //! Asks staff to confirm facts about a colleague that the service cannot check by itself.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::program_token;
-use yepiao_store::text_enum;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action};
 use crate::accounts::history::{self, History};
 use crate::accounts::offices;
-use crate::accounts::roles::Role;
 use crate::accounts::two_people::{LinkCause, Person, TwoPeople};
-use crate::base::prelude::*;
 use crate::voting::balloting::team::{canvassers, list_accounts, list_workers};
 use crate::voting::convening::nominations::{self, NomineeNames};
-use crate::voting::convening::polls::{LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::rulings;
 use crate::voting::results::staffing::lock_outs;
 

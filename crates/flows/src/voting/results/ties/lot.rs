@@ -10,7 +10,6 @@
 //! and the seed, so that somebody who controls the database cannot replace them later. A poll has
 //! only one such draw, unless a recount changes who is tied.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use yepiao_assembly::nomination::order::draw::draw;

@@ -10,13 +10,12 @@ use yepiao_election::rules::TieRule;
 use yepiao_election::ruling::Remedy;
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
-use crate::base::prelude::*;
+use crate::reactions;
 use crate::voting::convening::nominations;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::counting::{self, Version};
 use crate::voting::results::ties::lot::is_undrawn;
 use crate::voting::results::ties::second_round::{SecondRound, check_result_published};
-use crate::{CommunityAccess, reactions};
 
 /// Whether the poll is a re-vote on a tie that a recount or an annulment has since changed or
 /// removed, or a further round of such a re-vote.

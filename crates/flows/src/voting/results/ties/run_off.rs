@@ -4,15 +4,12 @@
 //! A run-off is a [second round](super::second_round). The certificate says which options take
 //! part. There is no third round.
 
-use std::collections::BTreeMap;
-
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, ChoiceItem};
 
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::results::{counting, repeat};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// The undecided choices of a counted poll by position, each with only the options that go into the
 /// run-off.

@@ -11,11 +11,9 @@ use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::Purpose;
 
-use crate::CommunityAccess;
-use crate::accounts::audit::{self, Action as Entry};
-use crate::base::prelude::*;
+use crate::accounts::audit::Action as Entry;
 use crate::voting::balloting::team;
-use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::convening::prelude::*;
 use crate::voting::results::next_vote;
 
 /// Refuses until the first round's result is public.

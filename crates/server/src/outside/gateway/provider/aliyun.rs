@@ -6,14 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 use yepiao_flows::owners::sms_holds::HoldReason;
 use yepiao_flows::owners::sms_signature::{CarrierFault, FilingFault};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
     BEIJING_OFFSET_MS, Endpoint, ErrorClass, LimitPeriod, ProviderApi, ProviderError, SentMessage,
     SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at, number_at,
     sha256_hex, text_at,
 };
+use crate::prelude::*;
 use crate::state::urls::percent_encode;
 
 const ALGORITHM: &str = "ACS3-HMAC-SHA256";

@@ -2,16 +2,15 @@
 //! they affect owners.
 
 use yepiao_assembly::message::set::template_title;
-use yepiao_election::language::Text;
 use yepiao_flows::owners::sms_holds::{self, HoldReason};
 use yepiao_flows::owners::sms_signature::{self, CarrierFault};
-use yepiao_store::Timestamp;
 
 use crate::background::checks::Level;
 use crate::outside::gateway::provider::{
     ErrorClass, Provider, ProviderError, ProviderGateway, RegisteredTemplate, SignatureStatus,
 };
 use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender, Way};
+use crate::prelude::*;
 
 /// The result of one check.
 #[derive(Debug, Clone)]

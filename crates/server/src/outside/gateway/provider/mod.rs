@@ -21,10 +21,9 @@ use yepiao_flows::base::secrets::SmsKeys;
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
 use yepiao_flows::owners::sms_holds::{HoldCause, HoldReason};
 use yepiao_flows::owners::sms_signature::CarrierFault;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::{Gateway, GatewayMessage, http};
+use crate::prelude::*;
 
 /// The pause after an attempt without an answer. It gives the carrier time to report, so that the
 /// lookup finds the message.

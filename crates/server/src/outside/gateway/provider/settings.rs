@@ -1,10 +1,8 @@
 //! Parses and validates the SMS provider settings, without using the network.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use yepiao_assembly::message::set::{self, TemplateSet};
-use yepiao_election::language::Text;
 use yepiao_flows::base::secrets::SmsKeys;
 
 use crate::outside::gateway::provider::aliyun::Aliyun;
@@ -14,6 +12,7 @@ use crate::outside::gateway::provider::{
 };
 use crate::outside::gateway::webhook::Webhook;
 use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsError, SmsSender, http};
+use crate::prelude::*;
 use crate::state::urls;
 
 const DEFAULT_REGION: &str = "ap-guangzhou";

@@ -2,13 +2,12 @@
 
 use serde_json::{Value, json};
 use yepiao_flows::owners::sms_holds::HoldReason;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
     Endpoint, ErrorClass, LimitPeriod, ProviderApi, ProviderError, SentMessage, Submission,
     clean_code, format_time, hmac_sha256, list_at, number_at, sha256_hex, text_at,
 };
+use crate::prelude::*;
 
 const ALGORITHM: &str = "TC3-HMAC-SHA256";
 const VERSION: &str = "2021-01-11";

@@ -17,14 +17,12 @@ use yepiao_assembly::scope::add_to_title;
 use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
 use yepiao_flows::governance::issues::{self, IssueCount};
 use yepiao_flows::governance::lists::{NamedList, caveats, steps};
-use yepiao_flows::{Context, Error, Refusal};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 
+use crate::prelude::*;
 use crate::render::print::board::describe_fingerprint;
 use crate::render::print::frame::Frame;
 use crate::render::print::{QrLink, heading};
-use crate::state::service::Service;
 
 /// Texts longer than this are printed once after the notice, instead of on every sheet.
 const MAX_SHORT_TEXT_LEN: usize = 400;

@@ -14,10 +14,9 @@ use yepiao_flows::governance::lists::NamedList;
 use yepiao_flows::governance::lists::comments::{self, Comment};
 use yepiao_flows::governance::lists::shares::{self, AgreedShare};
 use yepiao_flows::governance::lists::voters::Electorate;
-use yepiao_flows::{Context, Error};
-use yepiao_store::Timestamp;
 use yepiao_store::governance::issue::{Issue, IssueState};
 
+use crate::prelude::*;
 use crate::render::print::lists::ListSheets;
 use crate::render::print::poster::format_percentage;
 use crate::render::print::report::Report;

@@ -5,8 +5,6 @@ mod registrations;
 mod state;
 pub mod summary;
 
-use std::collections::HashMap;
-
 pub use registrations::Registration;
 use state::Paper;
 pub use state::{HomeState, Mark, NextAction};
@@ -14,17 +12,15 @@ use yepiao_store::accounts::account;
 use yepiao_store::voting::paper::PaperStatus;
 use yepiao_store::voting::{home, paper, voter};
 
-use crate::accounts::audit::{self, Action};
-use crate::base::prelude::*;
-use crate::owners::rolls::{self, unknown};
+use crate::Permission;
+use crate::owners::rolls::unknown;
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::check_offer;
 use crate::voting::balloting::doors::ticks::{self, TickStage};
 use crate::voting::balloting::doors::unreachable::DeliveryNotices;
 use crate::voting::balloting::doors::{self, Household};
 use crate::voting::balloting::opening::deliveries::{self, Filter};
-use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Permission};
+use crate::voting::convening::prelude::*;
 
 /// Number of homes read at once while looking for matches.
 const BATCH_SIZE: i64 = 1000;

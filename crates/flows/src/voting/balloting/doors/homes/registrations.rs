@@ -1,18 +1,15 @@
 //! Finds the registration that says most about each home.
 
-use std::collections::{BTreeSet, HashMap};
-
 use yepiao_store::owners::claim::{self, RejectionReason};
 use yepiao_store::owners::enrolment::Way;
 use yepiao_store::owners::{enrolment, identity_check};
 
-use crate::base::prelude::*;
 use crate::owners::claims;
 use crate::owners::identity_checks::{self, Check, VALID_FOR};
 use crate::voting::balloting::casting::ballot_access;
 use crate::voting::balloting::doors::homes::Home;
 use crate::voting::balloting::enrolments::standing::{self, Stage, Standing};
-use crate::voting::convening::polls::Poll;
+use crate::voting::convening::prelude::*;
 
 /// If a home has several registrations, the earliest stage in this list is shown. An owner who was
 /// rejected and then approved needs no call.

@@ -1,8 +1,6 @@
 //! Works out a home's state and next action. Neither is stored.
 
-use yepiao_election::language::Text;
-use yepiao_store::text_enum;
-
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::request_states::RequestState;
 use crate::voting::balloting::casting::requests::RequestKind;
 use crate::voting::balloting::doors::homes::Home;

@@ -1,16 +1,14 @@
 //! Counts the homes that a caller may see.
 
-use std::collections::BTreeSet;
-
 use yepiao_store::TextEnum;
 
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::doors::flats::Stairwell;
 use crate::voting::balloting::doors::homes::{
     BATCH_SIZE, HomeReader, HomeState, Mark, NextAction, Selection,
 };
 use crate::voting::balloting::doors::ticks::TickStage;
-use crate::{Context, Result};
 
 pub struct Summary {
     pub insight: Insight,
