@@ -25,23 +25,20 @@ pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError>
 
 /// Converts text from any encoding that Notepad uses on Chinese Windows to UTF-8 without a byte
 /// order mark. Binary data is returned unchanged.
-pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
-    let bytes = zeroize::Zeroizing::new(bytes);
+pub(super) fn as_utf8(bytes: Vec<u8>) -> Zeroizing<Vec<u8>> {
+    let bytes = Zeroizing::new(bytes);
     let (text, is_malformed) = encoding::decode(&bytes);
-    let decoded = zeroize::Zeroizing::new(text.into_owned().into_bytes());
+    let decoded = Zeroizing::new(text.into_owned().into_bytes());
 
     if is_malformed { bytes } else { decoded }
 }
 
 /// Reads a text file and strips trailing newlines.
-pub(super) fn read_text(
-    path: &Path,
-    lang: Language,
-) -> Result<zeroize::Zeroizing<String>, CommandError> {
+pub(super) fn read_text(path: &Path, lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let bytes = as_utf8(read(path, lang)?);
     let text = std::str::from_utf8(&bytes)
         .map_err(|_| CommandError::at(path, lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))?;
-    Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
+    Ok(Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
 }
 
 /// Hashes a stream in pieces, because it can be larger than the memory of a small server.

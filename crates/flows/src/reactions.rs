@@ -31,7 +31,7 @@ pub(super) fn check_staff_codes(
     ctx: &mut Context<'_>,
     account: &AccountId,
     entered: &[EnteredCode<'_>],
-) -> Result<Result<(), crate::Refusal>> {
+) -> Result<Result<(), Refusal>> {
     crate::owners::codes::staff::check(ctx, account, entered)
 }
 

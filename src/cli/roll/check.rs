@@ -121,7 +121,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let mut decisions = load_decisions(matches, lang)?;
     let today = today(lang)?;
 
-    let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
+    let bytes = Zeroizing::new(files::read(path, lang)?);
     let found = read(&bytes).and_then(|mut book| {
         book.accept_without_ids();
         let mapping = Mapping(mapping);

@@ -102,7 +102,7 @@ pub(crate) fn routes(router: &mut Router) {
 async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
     call.check_attempt_limit()?;
     let AcceptBody { secret, login, name, phone, password } = call.read_body(&body)?;
-    let password = std::sync::Arc::new(Password::new(password));
+    let password = Arc::new(Password::new(password));
     let new_user = NewUser { login, name, phone };
 
     let secret_copy = secret.clone();
@@ -132,7 +132,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
 async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
     let ResetBody { secret, password } = call.read_body(&body)?;
-    let password = std::sync::Arc::new(Password::new(password));
+    let password = Arc::new(Password::new(password));
 
     let secret_copy = secret.clone();
     let password_copy = password.clone();

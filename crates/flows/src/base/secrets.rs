@@ -229,7 +229,7 @@ impl Secrets {
         let mut seen: Vec<&Key> = Vec::new();
         for (name, ring) in self.rings() {
             for (id, key) in &ring.keys {
-                let distinct_bytes: std::collections::BTreeSet<u8> = key.iter().copied().collect();
+                let distinct_bytes: BTreeSet<u8> = key.iter().copied().collect();
                 let is_demo_key = RING_NAMES.iter().any(|ring_name| demo_key(ring_name) == *key);
                 if is_demo_key || distinct_bytes.len() < 12 || seen.contains(&key) {
                     return Err(SecretsError::Weak { ring: name, id: id.clone() });

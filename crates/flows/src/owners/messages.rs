@@ -200,7 +200,7 @@ pub(crate) fn queue_unlisted(
 /// Queues a message charged to the given allocation, if the provider supports it.
 pub(super) fn queue_from_share(
     ctx: &mut Context<'_>,
-    community: &community::Community,
+    community: &Community,
     new: &NewMessage<'_>,
     share: Share,
 ) -> Result<()> {
@@ -219,7 +219,7 @@ pub(super) fn queue_from_share(
 /// a message is sent only if the recipient asked for it.
 pub(crate) fn earliest_send_time(
     ctx: &Context<'_>,
-    community: &community::Community,
+    community: &Community,
     kind: Kind,
 ) -> Timestamp {
     send_times::send_at(kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone))
@@ -240,7 +240,7 @@ pub fn cancel(ctx: &mut Context<'_>, id: &MessageId) -> Result<bool> {
 /// Builds the row of a message. A message that cannot be sent gets a row too, marked as failed.
 fn build_row(
     ctx: &mut Context<'_>,
-    community: &community::Community,
+    community: &Community,
     new: &NewMessage<'_>,
 ) -> message::Message {
     let id = ctx.new_id();

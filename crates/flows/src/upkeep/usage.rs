@@ -148,7 +148,7 @@ pub fn list_community_usage(
     let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
     let stored = budget_limit::list_all(ctx.conn)?;
 
-    let describe = |community::Community { id, name, .. }| {
+    let describe = |Community { id, name, .. }| {
         let import_bytes = imports
             .iter()
             .filter(|(community, _)| *community == id)

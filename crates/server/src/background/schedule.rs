@@ -356,7 +356,7 @@ fn run_timer(service: &Service, timer: &Timer) -> bool {
     // Do not schedule a retry while the clock may be wrong, because the retry could get a due time
     // as late as 2099.
     if let Err(Error::Refused(refusal)) = outcome
-        && !matches!(refusal, yepiao_flows::Refusal::ClockDoubted)
+        && !matches!(refusal, Refusal::ClockDoubted)
     {
         let code = problem::refusal_code(refusal);
         tracing::warn!(%poll, %action, code, "refused at its time");

@@ -80,7 +80,7 @@ fn key_bytes(
 }
 
 fn create_signer(algorithm: &Algorithm, key: &EncodingKey) -> Result<Box<dyn JwtSigner>, Error> {
-    let seed = zeroize::Zeroizing::new(key_bytes(*algorithm, key.family(), key.as_bytes())?);
+    let seed = Zeroizing::new(key_bytes(*algorithm, key.family(), key.as_bytes())?);
     let key = SigningKey::from_seed(&seed).map_err(|_| Error::from(ErrorKind::InvalidEddsaKey))?;
     Ok(Box::new(EdSigner(key)))
 }

@@ -106,11 +106,7 @@ pub(crate) fn routes(router: &mut Router) {
     deliveries::routes(router);
 }
 
-fn opening_reply(
-    ctx: &mut Context<'_>,
-    status: u16,
-    row: &Row,
-) -> Result<yepiao_flows::accounts::idempotency::Reply> {
+fn opening_reply(ctx: &mut Context<'_>, status: u16, row: &Row) -> Result<Reply> {
     let view = OpeningView {
         digest: Digest::of(row.opening.as_bytes()).to_string(),
         phi: row.phi.clone(),

@@ -23,7 +23,7 @@ pub struct HandOverParties {
 
 /// A hand-over that ended the caller's role.
 pub struct OwnHandOver {
-    pub community: community::Community,
+    pub community: Community,
     pub day: Date,
     /// The name of the chair who took over.
     pub taker: String,
@@ -124,10 +124,7 @@ pub fn list_former_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result
 }
 
 /// Lists those of the communities whose committee's election is annulled.
-pub fn list_annulled(
-    ctx: &mut Context<'_>,
-    communities: &[CommunityId],
-) -> Result<Vec<community::Community>> {
+pub fn list_annulled(ctx: &mut Context<'_>, communities: &[CommunityId]) -> Result<Vec<Community>> {
     let mut found = Vec::new();
     for id in communities {
         if committee::find_current(ctx, id)?.is_some_and(|stored| stored.term.is_annulled()) {

@@ -152,7 +152,7 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
         enrolment::set_sent_at(ctx.conn, &claim.id, None)?;
         enrolment::set_late_rejection(ctx.conn, &claim.id, None)?;
         claim::withdraw_if_rejected(ctx.conn, &claim.id, ctx.now)?;
-        let action = audit::Action::ClaimWithdrawn;
+        let action = Action::ClaimWithdrawn;
         return audit::record(ctx, &claim.community_id, None, action, &claim.id, &[]);
     }
     reopen(ctx, &claim.id)?;
@@ -200,5 +200,5 @@ fn discard(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
 
     erase(ctx, &claim.id)?;
     events::emit(ctx, &claim.community_id, EventType::RegistrationDecided, None, Some(&claim.id));
-    audit::record(ctx, &claim.community_id, None, audit::Action::ClaimWithdrawn, &claim.id, &[])
+    audit::record(ctx, &claim.community_id, None, Action::ClaimWithdrawn, &claim.id, &[])
 }

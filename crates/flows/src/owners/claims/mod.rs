@@ -236,7 +236,7 @@ pub fn submit(
         identity_check::set_claim(ctx.conn, check, &row.id)?;
     }
 
-    audit::record(ctx, community, None, audit::Action::ClaimMade, &row.id, &[])?;
+    audit::record(ctx, community, None, Action::ClaimMade, &row.id, &[])?;
     if way != Some(Way::Photo) {
         events::emit(ctx, community, EventType::RegistrationSubmitted, None, Some(&row.id));
     }

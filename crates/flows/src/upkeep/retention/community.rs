@@ -35,7 +35,7 @@ pub fn erase(
     confirmed_name: Option<&str>,
 ) -> Result<EraseOutcome> {
     community::lock(ctx.conn, id)?;
-    let Some(community::Community { name, .. }) = community::by_id(ctx.conn, id)? else {
+    let Some(Community { name, .. }) = community::by_id(ctx.conn, id)? else {
         return Ok(EraseOutcome::NotFound);
     };
     if erasure::find_hold(ctx.conn, id)?.is_some() {

@@ -146,7 +146,7 @@ pub struct PollBacklogs {
 pub struct CommunityBacklogs {
     pub community: Community,
     /// The preparatory group's deadline for holding the first assembly.
-    pub group_deadline: Option<jiff::civil::Date>,
+    pub group_deadline: Option<Date>,
     /// The proposed schedule of the first poll; empty once a poll exists.
     pub plan: Vec<Stage>,
     /// The caller's roles in this community.

@@ -101,7 +101,7 @@ pub enum Way {
 
 /// A wrong setting, or why a test message was not sent. It says what to do, in Chinese and English.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SmsError(pub language::Text<String>);
+pub struct SmsError(pub Text<String>);
 
 impl SmsError {
     fn new(zh: impl Into<String>, en: impl Into<String>) -> Self {
@@ -269,7 +269,7 @@ impl SmsSender {
 
     /// The name of the company that receives phone numbers and messages, in Chinese and English.
     /// `None` if no messages are sent.
-    pub(crate) fn recipient_name(&self) -> Option<language::Text> {
+    pub(crate) fn recipient_name(&self) -> Option<Text> {
         let name = match self.provider() {
             Provider::Webhook => {
                 ["运营单位选用的短信公司", "The SMS company that the operator uses"]

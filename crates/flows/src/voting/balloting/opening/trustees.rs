@@ -272,7 +272,7 @@ pub fn submit_message(
         None => {}
     }
 
-    let poll = crate::voting::convening::polls::load_as_system(ctx, &seat.poll_id)?;
+    let poll = polls::load_as_system(ctx, &seat.poll_id)?;
     check_trustees_editable(ctx, &poll)?;
     check(&state, &seat, step, message)?;
 

@@ -236,7 +236,7 @@ pub struct ReviewInput<'r> {
 }
 
 /// Refuses while the roll is on display, and says from which day the chair can start the reviews.
-fn check_reviews_have_begun(ctx: &Context<'_>, poll: &polls::Poll) -> Result<()> {
+fn check_reviews_have_begun(ctx: &Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() != Phase::RollPublished {
         return Ok(());
     }
@@ -373,7 +373,7 @@ pub fn reset_reviews(
 /// Counts the nominations in review that this account has already reviewed or may not review.
 pub(crate) fn count_awaiting_other_reviewer(
     ctx: &mut Context<'_>,
-    poll: &polls::Poll,
+    poll: &Poll,
     account: &AccountId,
 ) -> Result<usize> {
     let waiting = load_all(ctx, poll)?

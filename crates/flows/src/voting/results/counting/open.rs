@@ -91,7 +91,7 @@ where
 /// is checked again here.
 fn decrypt_sums(
     ctx: &mut Context<'_>,
-    poll: &polls::Poll,
+    poll: &Poll,
     row: &Count,
     trustee_shares: &[Contribution],
 ) -> Result<[ElectionResult; 2]> {
