@@ -1,6 +1,6 @@
 //! Compares the rows of one unit with each other.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use yepiao_election::roll::{AreaBasis, DeveloperHolding, Identity, UnitAddress, UnitUse};
 use yepiao_election::weight::{SquareMetres, exact_sum};
@@ -159,17 +159,26 @@ fn resolve_developer(drafts: &mut [Draft]) {
 }
 
 /// Groups the rows by unit, omitting units with only one row.
-fn group_multi_row_units(drafts: &mut [Draft]) -> impl Iterator<Item = Vec<&mut Draft>> {
-    let mut units: BTreeMap<[String; 3], Vec<&mut Draft>> = BTreeMap::new();
-    for draft in drafts.iter_mut().filter(|draft| !draft.address.room.is_empty()) {
-        units.entry(unit_key(draft)).or_default().push(draft);
+fn group_multi_row_units(drafts: &mut [Draft]) -> Vec<Vec<&mut Draft>> {
+    fn to_key(draft: &Draft) -> [&str; 3] {
+        [&draft.address.building, &draft.address.stair, &draft.address.room]
     }
-    units.into_values().filter(|rows| rows.len() > 1)
-}
 
-fn unit_key(draft: &Draft) -> [String; 3] {
-    let UnitAddress { building, stair, room } = draft.address.clone();
-    [building, stair, room]
+    let mut rows: Vec<&mut Draft> =
+        drafts.iter_mut().filter(|draft| !draft.address.room.is_empty()).collect();
+    rows.sort_by(|one, other| to_key(one).cmp(&to_key(other)));
+
+    let mut units = Vec::new();
+    let mut rows = rows.into_iter().peekable();
+    while let Some(first) = rows.next() {
+        let mut unit =
+            Vec::from_iter(iter::from_fn(|| rows.next_if(|draft| draft.address == first.address)));
+        if !unit.is_empty() {
+            unit.insert(0, first);
+            units.push(unit);
+        }
+    }
+    units
 }
 
 /// The value that the rows agree on, or `None` if it is missing or they conflict.
@@ -271,9 +280,13 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
 
 /// Flags units whose shares total less than 100%, which suggests a missing co-owner.
 fn flag_incomplete_shares(drafts: &mut [Draft]) {
-    let mut shares: BTreeMap<[String; 3], Option<u64>> = BTreeMap::new();
+    if drafts.iter().flat_map(|draft| &draft.owners).all(|owner| owner.share.is_none()) {
+        return;
+    }
+
+    let mut shares: HashMap<UnitAddress, Option<u64>> = HashMap::new();
     for draft in drafts.iter() {
-        let sum = shares.entry(unit_key(draft)).or_insert(Some(0));
+        let sum = shares.entry(draft.address.clone()).or_insert(Some(0));
         for owner in &draft.owners {
             let part = owner.share.as_deref().and_then(per_ten_thousand);
             *sum = part.and_then(|part| (*sum)?.checked_add(part));
@@ -281,7 +294,7 @@ fn flag_incomplete_shares(drafts: &mut [Draft]) {
     }
 
     for draft in drafts.iter_mut().filter(|draft| !draft.owners.is_empty()) {
-        if let Some(Some(1..9_900)) = shares.get(&unit_key(draft)) {
+        if let Some(Some(1..9_900)) = shares.get(&draft.address) {
             let found: Vec<&str> =
                 draft.owners.iter().filter_map(|owner| owner.share.as_deref()).collect();
             draft.flag_for_review(RowCode::TwoOwnersUnclear, Field::Share, &found.join("、"));
