@@ -269,14 +269,14 @@ fn load_community_data(
     polls: Vec<Poll>,
 ) -> Result<Vec<CommunityOverviewData>> {
     let mut polls = group_by(polls, |poll| &poll.row.community_id);
-    let mut terms = overview::newest_terms(ctx.conn, ids)?;
+    let mut terms = group_by(overview::newest_terms(ctx.conn, ids)?, |row| &row.community_id);
     let mut petitions =
         group_by(overview::handed_in_petitions(ctx.conn, ids)?, |row| &row.community_id);
     let mut ticks = group_by(overview::list_duty_ticks(ctx.conn, ids)?, |row| &row.community_id);
 
     let mut all_data = Vec::new();
     for id in ids.iter().copied() {
-        let term = terms.extract_if(.., |row| row.community_id == *id).next();
+        let term = terms.remove(id).into_iter().flatten().next();
         all_data.push(CommunityOverviewData {
             polls: polls.remove(id).unwrap_or_default(),
             term: term.map(|row| StoredTerm::open(ctx, row)).transpose()?,
