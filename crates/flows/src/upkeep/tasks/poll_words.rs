@@ -419,13 +419,16 @@ pub(super) const CALL_TRUSTEES: Template = Template {
 
 pub(super) const MAKE_FINAL: Template = Template {
     kind: TaskKind::Todo(Todo::MakeFinal),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
     title: ["让结果生效", "Make the result final"],
     hint: [
         "公示期已满，异议都已答复",
         "The objection period is over, and all objections have been answered",
     ],
     button: ["去办理", "Resolve"],
-    ..OPEN_NOMINATION
+    screen: Screen::Poll(""),
 };
 
 /// The filing screen, with the list of elected members highlighted.
@@ -517,11 +520,14 @@ pub(super) const CORRECT_FILING: Template = Template {
 
 pub(super) const RECORD_FILING: Template = Template {
     kind: TaskKind::Todo(Todo::RecordFiling),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
     title: ["公开“已经备案”", "Make the filing public"],
     hint: [
         "已经准予备案，还差最后一步",
         "The subdistrict office has accepted the filing. This is the last step",
     ],
     button: ["去办理", "Resolve"],
-    ..OPEN_NOMINATION
+    screen: Screen::Poll(""),
 };
