@@ -4,7 +4,6 @@
 
 use yepiao_election::jcs::to_jcs;
 use yepiao_store::owners::roll::RollOrigin;
-use yepiao_store::owners::roll_unit;
 
 use crate::accounts::prelude::*;
 use crate::owners::phone_changes::Cause;
@@ -55,11 +54,7 @@ pub(crate) fn find_unit(
     community: &CommunityId,
     address: &UnitAddress,
 ) -> Result<Option<UnitContent>> {
-    let address = super::normalize_address(ctx, community, address)?;
-    let Some(row) = roll_unit::by_sort_key(ctx.conn, community, &address.sort_key())? else {
-        return Ok(None);
-    };
-    Ok(Some(Unit::open(ctx.vault, &row)?.content))
+    Ok(version::find_typed_unit(ctx, community, address)?.map(|unit| unit.content))
 }
 
 /// All units of a version after a change.

@@ -201,14 +201,8 @@ pub fn prepare_import(
         removal_limit: RemovalLimit::AtMost(options.max_removed_units),
     };
     let (next, phones) = prepare_version(ctx, access, new)?;
-    Ok(PreparedImport {
-        id: id.to_owned(),
-        version: checked.version,
-        base,
-        next,
-        phones,
-        kept_units,
-    })
+    let version = checked.version;
+    Ok(PreparedImport { id: id.to_owned(), version, base, next, phones, kept_units })
 }
 
 impl PreparedImport {
@@ -275,12 +269,8 @@ pub fn write_batch(
         }
     }
 
-    phone_changes::save(
-        ctx,
-        access,
-        prepared.cause(),
-        prepared.phones.get(phones).unwrap_or_default(),
-    )
+    let updates = prepared.phones.get(phones).unwrap_or_default();
+    phone_changes::save(ctx, access, prepared.cause(), updates)
 }
 
 /// What an import did to the roll.

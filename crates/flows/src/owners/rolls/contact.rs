@@ -181,9 +181,8 @@ pub(crate) fn list_numbers_to_call(
 ) -> Result<Vec<Zeroizing<String>>> {
     let mut numbers = Vec::new();
     for holder in holders {
-        numbers.extend(
-            find_number_to_call(ctx, community, holder)?.filter(|one| !numbers.contains(one)),
-        );
+        let number = find_number_to_call(ctx, community, holder)?;
+        numbers.extend(number.filter(|one| !numbers.contains(one)));
     }
     Ok(numbers)
 }

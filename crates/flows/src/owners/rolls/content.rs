@@ -76,14 +76,11 @@ impl Owner {
         name: String,
         number: Option<&Identity>,
     ) -> Self {
-        let kind_and_digest = number
-            .map(|identity| (identity.kind, vault.digest_id_number(community, &identity.number)));
-        let (identity, last_four) = match kind_and_digest {
-            Some((kind, hashed)) => {
-                (Some(Identity { kind, number: hashed.digest }), Some(hashed.last_four))
-            }
-            None => (None, None),
+        let hash = |identity: &Identity| {
+            let hashed = vault.digest_id_number(community, &identity.number);
+            (Identity { kind: identity.kind, number: hashed.digest }, hashed.last_four)
         };
+        let (identity, last_four) = number.map(hash).unzip();
 
         Self {
             name,
@@ -154,13 +151,10 @@ impl Owner {
     /// the ID number. If the holder has no ID number, it is the digest of the unit's address and
     /// the holder's name.
     pub fn key(&self, vault: &Vault, community: &CommunityId, unit: &UnitAddress) -> OwnerId {
+        let UnitAddress { building, stair, room } = unit;
         match &self.identity {
             Some(identity) => OwnerId::new(&identity.number),
-            None => vault.holder_key_by_name(
-                community,
-                [&unit.building, &unit.stair, &unit.room],
-                &self.name,
-            ),
+            None => vault.holder_key_by_name(community, [building, stair, room], &self.name),
         }
     }
 
@@ -278,15 +272,8 @@ impl Unit {
         let mut content: UnitContent =
             vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
         content.owners.shrink_to_fit();
-        let UnitRow { building, stair, room, .. } = row;
-        Ok(Self {
-            address: UnitAddress {
-                building: building.clone(),
-                stair: stair.clone(),
-                room: room.clone(),
-            },
-            content,
-        })
+        let [building, stair, room] = [&row.building, &row.stair, &row.room].map(String::clone);
+        Ok(Self { address: UnitAddress { building, stair, room }, content })
     }
 
     /// Encrypts the unit as a new row, valid from version `since`.

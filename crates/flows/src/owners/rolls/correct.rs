@@ -151,10 +151,8 @@ fn build_amendment(
     let unit = Unit::open(ctx.vault, &row)?;
     let address = unit.address.clone();
     let Some(correction) = correction else {
-        return Ok(Amendment {
-            change: UnitChange { unit: address, new_content: None },
-            phones: GivenPhones::new(),
-        });
+        let change = UnitChange { unit: address, new_content: None };
+        return Ok(Amendment { change, phones: GivenPhones::new() });
     };
 
     let (content, phones) = apply_correction(ctx, access, unit, correction, reason)?;

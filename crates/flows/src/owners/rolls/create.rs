@@ -177,11 +177,8 @@ impl Inventory {
     }
 
     fn load(ctx: &mut Context<'_>, newest: &Version) -> Result<Self> {
-        let buildings = roll_unit::buildings(ctx.conn, &newest.community_id)?;
-        Ok(Self {
-            checksum: Checksum::open(ctx, newest)?,
-            buildings: BTreeMap::from_iter(buildings),
-        })
+        let buildings = BTreeMap::from_iter(roll_unit::buildings(ctx.conn, &newest.community_id)?);
+        Ok(Self { checksum: Checksum::open(ctx, newest)?, buildings })
     }
 
     fn add(&mut self, id: &UnitId, address: &UnitAddress) {
@@ -311,12 +308,8 @@ pub(super) fn compare_units(
 
     // Compare a re-added flat with its last known state, so that removing it first cannot hide a
     // change of owner.
-    let former_rows = roll_unit::list_ended(
-        ctx.conn,
-        community,
-        previous.map_or(0, |previous| previous.number),
-        &new_keys,
-    )?;
+    let previous_number = previous.map_or(0, |previous| previous.number);
+    let former_rows = roll_unit::list_ended(ctx.conn, community, previous_number, &new_keys)?;
     let last_rows: BTreeMap<&str, _> =
         former_rows.iter().map(|row| (row.place.as_str(), row)).collect();
     for unit in &added_units {
@@ -331,13 +324,8 @@ pub(super) fn compare_units(
         removed.push(unit.address);
     }
 
-    Ok(Difference {
-        ended_rows,
-        removed,
-        added_units,
-        phones: successions.into_updates(phones),
-        lost_id_numbers,
-    })
+    let phones = successions.into_updates(phones);
+    Ok(Difference { ended_rows, removed, added_units, phones, lost_id_numbers })
 }
 
 /// Computes the version after `new.previous`, and what it does to phone numbers. Writes nothing.
@@ -403,13 +391,8 @@ pub(super) fn prepare_change(
         inventory.add(id, &unit.address);
     }
 
-    let header = VersionHeader {
-        id: new.id,
-        number,
-        origin: new.origin,
-        reason: new.reason,
-        counting: new.counting,
-    };
+    let NewVersion { id, origin, reason, counting, .. } = new;
+    let header = VersionHeader { id, number, origin, reason, counting };
     let row = build_row(ctx, access, header, &totals, &inventory.checksum)?;
     let prepared = PreparedVersion {
         row: add_digests(ctx, row)?,
@@ -458,10 +441,8 @@ impl PreparedVersion {
         let community = &self.row.community_id;
         let number = self.row.number;
         let ended_count = self.ended_row_ids.len();
-        let ended_ids = self
-            .ended_row_ids
-            .get(rows.start.min(ended_count)..rows.end.min(ended_count))
-            .unwrap_or_default();
+        let ended_range = rows.start.min(ended_count)..rows.end.min(ended_count);
+        let ended_ids = self.ended_row_ids.get(ended_range).unwrap_or_default();
         roll_unit::set_end_version(ctx.conn, ended_ids, number)?;
 
         let added_range = rows.start.saturating_sub(ended_count)
@@ -551,12 +532,9 @@ fn build_row(
     let mut salt = Zeroizing::new([0; SALT_BYTES]);
     ctx.rng.fill_bytes(salt.as_mut_slice());
     let salt = ctx.vault.seal(ctx.rng, StorageLocation(SALT_COLUMN, &id), salt.as_slice())?;
-    let reason = match reason {
-        Some(reason) => {
-            Some(ctx.vault.seal(ctx.rng, StorageLocation(REASON_COLUMN, &id), reason.as_bytes())?)
-        }
-        None => None,
-    };
+    let location = StorageLocation(REASON_COLUMN, &id);
+    let reason =
+        reason.map(|text| ctx.vault.seal(ctx.rng, location, text.as_bytes())).transpose()?;
 
     let checksum = checksum.seal(ctx, &id)?;
 

@@ -61,14 +61,8 @@ pub fn set_column_mapping(
     // Column letters differ between files, so they are not saved for the next import.
     let is_column_letter =
         |column: &str| column.len() <= 2 && column.bytes().all(|byte| byte.is_ascii_uppercase());
-    let heading_mapping = Mapping(
-        mapping
-            .0
-            .iter()
-            .filter(|(column, _)| !is_column_letter(column))
-            .map(|(c, f)| (c.clone(), *f))
-            .collect(),
-    );
+    let mut heading_mapping = mapping.clone();
+    heading_mapping.0.retain(|column, _| !is_column_letter(column));
     let by_heading = column::to_json("roll_mappings.mapping", &heading_mapping)?;
     stored_import::save_mapping(ctx.conn, access.community(), &by_heading)?;
 
@@ -221,27 +215,16 @@ pub fn undo_decision(
         return Err(Refusal::Stale.into());
     }
 
-    let remaining: Vec<RecordedDecision> = draft
-        .decisions
-        .iter()
-        .filter(|recorded| !recorded.matches_id(decision_id))
-        .cloned()
-        .collect();
+    let mut remaining = draft.decisions.clone();
+    remaining.retain(|recorded| !recorded.matches_id(decision_id));
     save_decisions(ctx, id, version, &remaining)?;
     super::words::delete(ctx, access, decision_id)?;
 
-    match undone_decisions.as_slice() {
-        [decision] => {
-            audit::record_in_community(ctx, access, Action::RowUndone, id, &audit_details(decision))
-        }
-        decisions => audit::record_in_community(
-            ctx,
-            access,
-            Action::RowsUndone,
-            id,
-            &decide_batch::audit_details(decisions),
-        ),
-    }
+    let (action, details) = match undone_decisions.as_slice() {
+        [decision] => (Action::RowUndone, audit_details(decision)),
+        decisions => (Action::RowsUndone, decide_batch::audit_details(decisions)),
+    };
+    audit::record_in_community(ctx, access, action, id, &details)
 }
 
 /// Stores all decisions of an import. Refused if it was changed since `version`.

@@ -91,11 +91,7 @@ pub fn check_batch_decision(
     DecisionOrigin { id, by, at }: DecisionOrigin,
 ) -> Result<CheckedBatch, Refusal> {
     let NewBatchDecision { cause, actions, selected_rows: only_rows, reason } = new;
-    let causes = draft.preview()?.causes();
-    let cause = causes
-        .into_iter()
-        .find(|candidate| candidate.id == cause)
-        .ok_or(Refusal::DecidesNothing)?;
+    let cause = find_cause(&draft.preview()?, &cause)?;
 
     let mut checked_reason = String::new();
     let mut valid_actions = Vec::new();
@@ -108,16 +104,11 @@ pub fn check_batch_decision(
         valid_actions.push(new.decision.action);
     }
 
-    let rows = cause
-        .rows
-        .iter()
-        .copied()
-        .filter(|at| only_rows.as_ref().is_none_or(|only_rows| only_rows.contains(at)));
-    let requested = rows
-        .flat_map(|at| {
-            valid_actions.iter().map(move |action| Decision { at, action: action.clone() })
-        })
-        .collect();
+    let is_selected = |at: &RowPosition| only_rows.as_ref().is_none_or(|rows| rows.contains(at));
+    let mut requested = Vec::new();
+    for at in cause.rows.iter().copied().filter(is_selected) {
+        requested.extend(valid_actions.iter().cloned().map(|action| Decision { at, action }));
+    }
 
     let meta = DecisionMeta { id, by, at, reason: checked_reason };
     let is_similar = |other: &&Cause| other.code == cause.code && other.column == cause.column;
@@ -125,10 +116,12 @@ pub fn check_batch_decision(
         preview.causes().iter().filter(is_similar).flat_map(|cause| cause.rows.clone()).collect()
     })?;
     // If the decision covers only selected rows, it is not saved as a word replacement.
-    Ok(CheckedBatch {
-        replacement: cause.word_meaning(&valid_actions).filter(|_| only_rows.is_none()),
-        ..batch
-    })
+    let replacement = cause.word_meaning(&valid_actions).filter(|_| only_rows.is_none());
+    Ok(CheckedBatch { replacement, ..batch })
+}
+
+fn find_cause(preview: &Preview, id: &str) -> Result<Cause, Refusal> {
+    preview.causes().into_iter().find(|cause| cause.id == id).ok_or(Refusal::DecidesNothing)
 }
 
 /// How many more decisions an import can hold.
@@ -143,21 +136,12 @@ pub fn check_offer(
     DecisionOrigin { id, by, at }: DecisionOrigin,
 ) -> Result<CheckedBatch, Refusal> {
     let preview = draft.preview()?;
-    let cause = preview
-        .causes()
-        .into_iter()
-        .find(|cause| cause.id == chosen.cause)
-        .ok_or(Refusal::DecidesNothing)?;
+    let cause = find_cause(&preview, &chosen.cause)?;
     let questions = preview.list_questions(&cause);
-    let question = questions
-        .iter()
-        .find(|question| question.at == chosen.at)
-        .ok_or(Refusal::DecidesNothing)?;
-    let offer = question
-        .offers
-        .iter()
-        .find(|offer| offer.id == chosen.offer)
-        .ok_or(Refusal::DecidesNothing)?;
+    let question = questions.iter().find(|question| question.at == chosen.at);
+    let question = question.ok_or(Refusal::DecidesNothing)?;
+    let offer = question.offers.iter().find(|offer| offer.id == chosen.offer);
+    let offer = offer.ok_or(Refusal::DecidesNothing)?;
 
     let alike = if chosen.alike {
         question.list_alike(offer, &questions, remaining_capacity(draft))
@@ -213,27 +197,19 @@ pub fn check_answers(
         for (column, text) in answer.texts {
             let is_accepted = text.chars().count() <= MAX_ANSWER_LEN
                 && (codes.is_some() || !manual_fixes.contains(&(at, column)));
-            requested.extend(
-                is_accepted
-                    .then_some(Decision { at, action: roll_import::Action::Fix { column, text } }),
-            );
+            let action = roll_import::Action::Fix { column, text };
+            requested.extend(is_accepted.then_some(Decision { at, action }));
         }
 
         let confirmed = codes.into_iter().flatten().copied().filter(|code| code.may_be_confirmed());
         if answer.verdict == Some(true) {
-            requested.extend(
-                confirmed
-                    .map(|code| Decision { at, action: roll_import::Action::Confirm { code } }),
-            );
+            let actions = confirmed.map(|code| roll_import::Action::Confirm { code });
+            requested.extend(actions.map(|action| Decision { at, action }));
         }
     }
 
-    check_batch(
-        draft,
-        requested,
-        DecisionMeta { id, by, at, reason: WORKBOOK_REASON.into() },
-        |_| BTreeSet::new(),
-    )
+    let meta = DecisionMeta { id, by, at, reason: WORKBOOK_REASON.into() };
+    check_batch(draft, requested, meta, |_| BTreeSet::new())
 }
 
 fn manual_fix_target(recorded: &RecordedDecision) -> Option<(RowPosition, roll_import::Field)> {
@@ -261,13 +237,8 @@ fn check_batch(
     let numbers: BTreeMap<RowPosition, usize> = requested_rows.iter().copied().zip(1..).collect();
     let record = |decision: Decision| {
         let number = numbers.get(&decision.at).copied().unwrap_or(0);
-        RecordedDecision {
-            id: format!("{id}.{number}"),
-            by: by.clone(),
-            at,
-            reason: reason.clone(),
-            decision,
-        }
+        let id = format!("{id}.{number}");
+        RecordedDecision { id, by: by.clone(), at, reason: reason.clone(), decision }
     };
     let mut decisions = draft.decisions.clone();
     decisions.extend(requested.into_iter().map(record));
@@ -291,14 +262,8 @@ fn check_batch(
 
     let waiting_rows: BTreeSet<RowPosition> = preview.waiting.iter().map(|row| row.at).collect();
     let pending_count = requested_rows.intersection(&waiting_rows).count();
-    Ok(CheckedBatch {
-        version: draft.version,
-        decisions,
-        id,
-        rows,
-        pending_count,
-        replacement: None,
-    })
+    let version = draft.version;
+    Ok(CheckedBatch { version, decisions, id, rows, pending_count, replacement: None })
 }
 
 /// Stores checked decisions. Refused if the import was changed since `version`.
@@ -342,14 +307,8 @@ fn action_label(action: &roll_import::Action) -> String {
         roll_import::Action::Fix { column, .. } => format!("fix:{}", column.key()),
         roll_import::Action::LeaveOut => "leave_out".into(),
         roll_import::Action::Confirm { code } => {
-            format!(
-                "confirm:{}",
-                serde_json::to_value(code)
-                    .ok()
-                    .as_ref()
-                    .and_then(Value::as_str)
-                    .unwrap_or_default()
-            )
+            let code = serde_json::to_value(code).unwrap_or_default();
+            format!("confirm:{}", code.as_str().unwrap_or_default())
         }
     }
 }

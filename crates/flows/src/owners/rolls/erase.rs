@@ -34,10 +34,8 @@ pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &CommunityId)
             }) {
                 roll_unit::erase(ctx.conn, &row)?;
             } else {
-                let Unit { address, content } = Unit::open(ctx.vault, &row)?;
-                holders.extend(
-                    content.owners.iter().map(|owner| owner.key(ctx.vault, community, &address)),
-                );
+                let unit = Unit::open(ctx.vault, &row)?;
+                holders.extend(unit.list_holder_keys(ctx.vault, community));
             }
         }
     }

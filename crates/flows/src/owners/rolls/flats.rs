@@ -17,7 +17,7 @@ const MAX_FLATS: i64 = 2000;
 /// suffix holds three terminators and a digest.
 const KEY_TAIL_LEN: usize = 2 * (3 + 8);
 
-fn to_sort_key(building: &str) -> String {
+pub(super) fn to_sort_key(building: &str) -> String {
     UnitAddress { building: building.to_owned(), stair: String::new(), room: String::new() }
         .sort_key()
 }
@@ -39,18 +39,10 @@ pub fn list_flats(
     let mut prefix = to_sort_key(building);
     prefix.truncate(prefix.len().saturating_sub(KEY_TAIL_LEN));
 
-    let rooms = roll_unit::list_rooms(
-        ctx.conn,
-        community,
-        building,
-        &format!("{prefix}00"),
-        &format!("{prefix}01"),
-        MAX_FLATS,
-    )?;
-    Ok(rooms
-        .into_iter()
-        .map(|(stair, room)| UnitAddress { building: building.to_owned(), stair, room })
-        .collect())
+    let [after, before] = [format!("{prefix}00"), format!("{prefix}01")];
+    let rooms = roll_unit::list_rooms(ctx.conn, community, building, &after, &before, MAX_FLATS)?;
+    let to_address = |(stair, room)| UnitAddress { building: building.to_owned(), stair, room };
+    Ok(rooms.into_iter().map(to_address).collect())
 }
 
 /// Lists up to `limit` flats in any building that [may be](listed::may_be_same_door) this one.
@@ -66,10 +58,8 @@ pub(super) fn list_same_doors(
     let limit = i64::try_from(limit)?;
 
     let rows = roll_unit::list_addresses_by_room(ctx.conn, community, &rooms, stairs, limit)?;
-    let mut flats: Vec<UnitAddress> = rows
-        .into_iter()
-        .map(|(building, stair, room)| UnitAddress { building, stair, room })
-        .collect();
+    let to_address = |(building, stair, room)| UnitAddress { building, stair, room };
+    let mut flats: Vec<UnitAddress> = rows.into_iter().map(to_address).collect();
     flats.sort_by_cached_key(UnitAddress::sort_key);
     Ok(flats)
 }

@@ -51,11 +51,8 @@ pub(super) fn carry_identities(
                 continue;
             }
 
-            move_numbers(
-                phones,
-                &owner.key(ctx.vault, community, address),
-                &OwnerId::new(&identity.number),
-            );
+            let old_key = owner.key(ctx.vault, community, address);
+            move_numbers(phones, &old_key, &OwnerId::new(&identity.number));
             owner.take_identity_from(earlier, name);
             identities.push(identity.clone());
         }

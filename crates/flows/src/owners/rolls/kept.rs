@@ -413,9 +413,7 @@ fn drop_unused_phones(
     units: &[Unit],
     phones: &mut GivenPhones,
 ) {
-    let mut holders: HashSet<OwnerId> = HashSet::new();
-    for Unit { address, content } in units {
-        holders.extend(content.owners.iter().map(|owner| owner.key(ctx.vault, community, address)));
-    }
+    let holders: HashSet<OwnerId> =
+        units.iter().flat_map(|unit| unit.list_holder_keys(ctx.vault, community)).collect();
     phones.retain(|holder, _| holders.contains(holder));
 }

@@ -135,12 +135,8 @@ impl Unit {
         }
         keys.insert(voter_key);
 
-        keys.iter()
-            .map(|key| Lookup {
-                unit_id: row.id.clone(),
-                digest: digest_key(vault, &row.community_id, key),
-            })
-            .collect()
+        let digests = keys.iter().map(|key| digest_key(vault, &row.community_id, key));
+        digests.map(|digest| Lookup { unit_id: row.id.clone(), digest }).collect()
     }
 }
 
@@ -209,11 +205,8 @@ impl<'s> Search<'s> {
     }
 
     fn list_voter_keys(&self, vault: &Vault, is_wanted: fn(&Unit) -> bool) -> Vec<String> {
-        self.units
-            .values()
-            .filter(|unit| is_wanted(unit))
-            .map(|unit| unit.derive_voter_key(vault, self.community))
-            .collect()
+        let wanted = self.units.values().filter(|unit| is_wanted(unit));
+        wanted.map(|unit| unit.derive_voter_key(vault, self.community)).collect()
     }
 
     fn add_voters(&mut self, ctx: &mut Context<'_>, wanted: VoterCriteria<'_>) -> Result<()> {
@@ -235,10 +228,8 @@ impl<'s> Search<'s> {
             }
             VoterCriteria::Units(addresses) => {
                 let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
-                self.add_rows(
-                    vault,
-                    roll_unit::list_by_places(ctx.conn, self.community, &sort_keys)?,
-                )?;
+                let rows = roll_unit::list_by_places(ctx.conn, self.community, &sort_keys)?;
+                self.add_rows(vault, rows)?;
                 let keys = self.list_voter_keys(vault, |_| true);
                 self.add_keys(ctx, keys)?;
             }
@@ -333,10 +324,8 @@ pub(crate) fn list_history(
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
     let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
-    roll_unit::list_by_places(ctx.conn, community, &sort_keys)?
-        .iter()
-        .map(|row| Unit::open(ctx.vault, row))
-        .collect()
+    let rows = roll_unit::list_by_places(ctx.conn, community, &sort_keys)?;
+    rows.iter().map(|row| Unit::open(ctx.vault, row)).collect()
 }
 
 /// Whether a holder of these units with one of these names held unsold units in any retained
@@ -353,20 +342,17 @@ pub(crate) fn may_have_been_developer(
     }
 
     let vault = ctx.vault;
+    let is_named = |other: &str| names.iter().any(|name| typed::name(name) == typed::name(other));
     let mut holders = BTreeSet::new();
     for Unit { address, content } in list_history(ctx, community, addresses)? {
-        let named = content
-            .owners
-            .iter()
-            .filter(|owner| names.iter().any(|name| typed::name(name) == typed::name(&owner.name)));
+        let named = content.owners.iter().filter(|owner| is_named(&owner.name));
         holders.extend(named.map(|owner| owner.key(vault, community, &address)));
     }
 
     let to_digest =
         |holder: &OwnerId| digest_key(vault, community, &derive_voter_key(vault, &[holder]));
-    for row in
-        roll_lookup::list_units(ctx.conn, &holders.iter().map(to_digest).collect::<Vec<_>>())?
-    {
+    let digests: Vec<String> = holders.iter().map(to_digest).collect();
+    for row in roll_lookup::list_units(ctx.conn, &digests)? {
         if Unit::open(vault, &row)?.is_unsold() {
             return Ok(true);
         }

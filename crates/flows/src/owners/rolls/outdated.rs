@@ -24,12 +24,8 @@ struct ManualChange {
 
 impl ManualChange {
     fn to_registration(&self, current: &Unit) -> Registration {
-        let owners_after = self.after.as_ref().map(|after| after.owners.clone());
-        Registration::from_correction(
-            self.before.clone(),
-            owners_after.unwrap_or_default(),
-            current.clone(),
-        )
+        let owners_after = self.after.as_ref().map_or_default(|after| after.owners.clone());
+        Registration::from_correction(self.before.clone(), owners_after, current.clone())
     }
 
     /// Whether going from `current` to `new` sets a value back to what it was before this change.

@@ -52,15 +52,6 @@ impl Cached for FoundOverlaps {
     }
 }
 
-/// All overlaps of a roll, ordered by voter.
-fn list(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    stored: &StoredRoll,
-) -> Result<Vec<Overlap>> {
-    add_decisions(ctx, access, find_overlaps(stored)?)
-}
-
 /// Up to `limit` overlaps of a version, from the position `offset`.
 pub fn page(
     ctx: &mut Context<'_>,
@@ -106,16 +97,12 @@ fn add_decisions(
 ) -> Result<Vec<Overlap>> {
     let pairs: BTreeSet<&String> = overlaps.iter().map(|overlap| &overlap.pair).collect();
     let mut decisions: BTreeMap<String, OverlapDecision> = BTreeMap::new();
-    for row in roll_overlap::all(ctx.conn, access.community())?
-        .into_iter()
-        .filter(|row| pairs.contains(&row.pair))
-    {
+    let rows = roll_overlap::all(ctx.conn, access.community())?;
+    for row in rows.into_iter().filter(|row| pairs.contains(&row.pair)) {
         let reason =
             ctx.vault.open_text(StorageLocation(REASON_COLUMN, &row.id), &row.reason)?.to_string();
-        decisions.insert(
-            row.pair,
-            OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at },
-        );
+        let OverlapDecisionRow { pair, decided_by, decided_at, .. } = row;
+        decisions.insert(pair, OverlapDecision { reason, decided_by, decided_at });
     }
 
     Ok(overlaps
@@ -129,17 +116,9 @@ pub(crate) fn find_overlaps(stored: &StoredRoll) -> Result<Vec<Overlap>> {
     for finding in stored.roll.findings() {
         let Finding::PartialOverlap { voters, shared } = finding else { continue };
         let pair = pair_digest(stored, *voters)?;
-        let masked = voters
-            .iter()
-            .filter_map(|number| find_voter(&stored.masked.voters, *number))
-            .cloned()
-            .collect();
-        overlaps.push(Overlap {
-            decision: None,
-            pair,
-            voters: masked,
-            shared: shared.iter().map(|name| masked_name(name, None)).collect(),
-        });
+        let masked = voters.iter().filter_map(|number| find_voter(&stored.masked.voters, *number));
+        let shared = shared.iter().map(|name| masked_name(name, None)).collect();
+        overlaps.push(Overlap { decision: None, pair, voters: masked.cloned().collect(), shared });
     }
     Ok(overlaps)
 }
@@ -172,10 +151,9 @@ pub fn decide(
     reason: &str,
 ) -> Result<Overlap> {
     let reason = fields::line("reason", reason, 500)?;
-    let mut overlap = list(ctx, access, stored)?
-        .into_iter()
-        .find(|overlap| overlap.pair == pair)
-        .ok_or(Error::NotFound)?;
+    let overlaps = add_decisions(ctx, access, find_overlaps(stored)?)?;
+    let mut overlap =
+        overlaps.into_iter().find(|overlap| overlap.pair == pair).ok_or(Error::NotFound)?;
 
     let id = ctx.new_uuid();
     let row = OverlapDecisionRow {

@@ -19,10 +19,8 @@ const GIVEN_NAMES: [&str; 7] = ["春华", "秋实", "明月", "清风", "青山"
 /// A fictional name. It contains no part of the real name, because a rehearsal's roll is published.
 fn fake_name(kind: IdentityKind, number: usize) -> String {
     let pick_name = |names: &[&'static str]| {
-        number
-            .checked_rem(names.len())
-            .and_then(|index| names.get(index).copied())
-            .unwrap_or_default()
+        let index = number.checked_rem(names.len());
+        index.and_then(|index| names.get(index).copied()).unwrap_or_default()
     };
     let suffix = if kind == IdentityKind::Organisation { "有限公司" } else { "" };
     format!("{}{}{suffix}", pick_name(&SURNAMES), pick_name(&GIVEN_NAMES))
@@ -57,10 +55,8 @@ pub(crate) fn copy_for_rehearsal(
             let mut fake_owner = Owner::new(ctx.vault, to.community(), name, Some(&fake_id));
             fake_owner.share.clone_from(&owner.share);
             if let Some(phone) = phone {
-                phones.insert(
-                    fake_owner.key(ctx.vault, to.community(), &address),
-                    GivenNumbers::Imported(vec![phone.to_owned()]),
-                );
+                let holder = fake_owner.key(ctx.vault, to.community(), &address);
+                phones.insert(holder, GivenNumbers::Imported(vec![phone.to_owned()]));
             }
             owners.push(fake_owner);
         }

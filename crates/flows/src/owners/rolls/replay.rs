@@ -122,11 +122,8 @@ fn list_edits(ctx: &mut Context<'_>, since: &Version, newest: &Version) -> Resul
             if claimed.contains(&version.id) { &mut claimed_keys } else { &mut corrected_keys };
         for row in rows {
             let unit = Unit::open(ctx.vault, &row)?;
-            edits.push(Edit {
-                version: version.number,
-                unit,
-                is_added: row.since == version.number,
-            });
+            let is_added = row.since == version.number;
+            edits.push(Edit { version: version.number, unit, is_added });
             keys.insert(row.place);
         }
     }

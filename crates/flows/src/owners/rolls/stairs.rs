@@ -20,9 +20,8 @@ pub struct Stair {
 pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Stair>> {
     let Some(latest) = version::latest(ctx, access.community())? else { return Ok(Vec::new()) };
     let mut stairs: BTreeMap<(String, String), Stair> = BTreeMap::new();
-    for voter in
-        version::load_masked_roll(ctx, access.community(), &latest.id)?.page(None, 0, usize::MAX)
-    {
+    let list = version::load_masked_roll(ctx, access.community(), &latest.id)?;
+    for voter in list.page(None, 0, usize::MAX) {
         for unit in voter.units.into_iter().filter(|unit| unit.counts) {
             let stair = stairs.entry((unit.address.building, unit.address.stair)).or_default();
             stair.area = checked_sum([stair.area, unit.area])?;
@@ -35,12 +34,8 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Stair
         .map(|((building, name), stair)| Stair { building, name, ..stair })
         .collect();
     stairs.sort_by_cached_key(|stair| {
-        UnitAddress {
-            building: stair.building.clone(),
-            stair: stair.name.clone(),
-            room: String::new(),
-        }
-        .sort_key()
+        let building = stair.building.clone();
+        UnitAddress { building, stair: stair.name.clone(), room: String::new() }.sort_key()
     });
     Ok(stairs)
 }

@@ -25,12 +25,7 @@ impl<'s> Successions<'s> {
         community: &'s CommunityId,
         old_units: impl Iterator<Item = &'u Unit>,
     ) -> Self {
-        let mut known = HashSet::new();
-        for unit in old_units {
-            known.extend(
-                unit.content.owners.iter().map(|owner| owner.key(vault, community, &unit.address)),
-            );
-        }
+        let known = old_units.flat_map(|unit| unit.list_holder_keys(vault, community)).collect();
         Self { vault, community, known, updates: BTreeMap::new() }
     }
 

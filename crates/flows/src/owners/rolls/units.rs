@@ -82,7 +82,11 @@ pub(super) fn summarize_unit(
         content.owners.iter().map(|owner| masked_name(&owner.name, kind(owner))).collect();
     names.sort();
 
+    let names =
+        if content.is_owner_unknown() { unknown::LABEL.to_owned() } else { names.join("、") };
+
     let may_see_owners = access.has_permission(Permission::LookAtOwners);
+    let visible_owners = content.owners.into_iter().filter(|_| may_see_owners);
     Ok(UnitSummary {
         id: row.id,
         community: row.community_id,
@@ -90,17 +94,8 @@ pub(super) fn summarize_unit(
         unit: address,
         purpose: content.purpose,
         area: access.allowed_buildings().is_none().then_some(content.area),
-        names: if content.is_owner_unknown() {
-            unknown::LABEL.to_owned()
-        } else {
-            names.join("、")
-        },
-        owners: content
-            .owners
-            .into_iter()
-            .filter(|_| may_see_owners)
-            .map(|owner| Zeroizing::new(owner.name))
-            .collect(),
+        names,
+        owners: visible_owners.map(|owner| Zeroizing::new(owner.name)).collect(),
     })
 }
 
@@ -109,11 +104,7 @@ pub fn buildings(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<
     let mut buildings = roll_unit::buildings(ctx.conn, access.community())?;
     buildings.retain(|(building, _)| access.may_work_in(building));
 
-    let sort_key = |building: &str| {
-        UnitAddress { building: building.to_owned(), stair: String::new(), room: String::new() }
-            .sort_key()
-    };
-    buildings.sort_by_cached_key(|(building, _)| sort_key(building));
+    buildings.sort_by_cached_key(|(building, _)| super::flats::to_sort_key(building));
     Ok(buildings)
 }
 

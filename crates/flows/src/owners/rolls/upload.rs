@@ -72,10 +72,7 @@ fn refuse_rows(refusal: ImportRefusal) -> Error {
 fn check_columns(workbook: &Book) -> Result<Vec<Layout>> {
     recognise(workbook, &Mapping::default()).map_err(|refusal| {
         match describe_missing_columns(workbook).filter(|_| refusal == ImportRefusal::NoColumns) {
-            Some(messages) => Error::Explained(
-                Refusal::RollFile(refusal),
-                Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
-            ),
+            Some(messages) => explain(refusal, messages),
             None => Refusal::RollFile(refusal).into(),
         }
     })
@@ -126,10 +123,12 @@ fn check_size(bytes: usize) -> Result<()> {
             "This file has more than {max_mib} MiB of text. Copy only the roll into a new workbook and upload that"
         ),
     ];
-    Err(Error::Explained(
-        Refusal::RollFile(ImportRefusal::TooLarge(Bound::Unpacked)),
-        Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
-    ))
+    Err(explain(ImportRefusal::TooLarge(Bound::Unpacked), messages))
+}
+
+fn explain(refusal: ImportRefusal, messages: Text<String>) -> Error {
+    let explanation = Explanation { messages, latest: None, fields: Vec::new() };
+    Error::Explained(Refusal::RollFile(refusal), Box::new(explanation))
 }
 
 /// The column mapping that was saved from the community's earlier files.

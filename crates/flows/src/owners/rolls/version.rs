@@ -356,20 +356,17 @@ pub(super) fn compute_holder_keys(
         unit_by_holder.extend(unit.holders.iter().map(|(holder, _)| (*holder, &unit.address)));
     }
 
-    let holder_key = |(position, holder): (usize, &yepiao_election::roll::Holder)| match (
-        &holder.identity,
-        unit_by_holder.get(&position),
-    ) {
-        (Some(identity), _) => OwnerId::new(&identity.number),
-        (None, Some(unit)) => ctx.vault.holder_key_by_name(
-            community,
-            [&unit.building, &unit.stair, &unit.room],
-            &holder.name,
-        ),
-        // This cannot happen, because every right holder has a unit.
-        (None, None) => OwnerId::new(""),
-    };
-    roll.holders().iter().enumerate().map(holder_key).collect()
+    let holders = roll.holders().iter().enumerate();
+    let keys =
+        holders.map(|(index, holder)| match (&holder.identity, unit_by_holder.get(&index)) {
+            (Some(identity), _) => OwnerId::new(&identity.number),
+            (None, Some(UnitAddress { building, stair, room })) => {
+                ctx.vault.holder_key_by_name(community, [building, stair, room], &holder.name)
+            }
+            // This cannot happen, because every right holder has a unit.
+            (None, None) => OwnerId::new(""),
+        });
+    keys.collect()
 }
 
 /// Finds a unit of the newest version by an address in any spelling.
@@ -392,11 +389,8 @@ pub(crate) fn list_former_units(
 ) -> Result<Vec<Unit>> {
     let Some(newest) = latest(ctx, community)? else { return Ok(Vec::new()) };
     let key = super::normalize_address(ctx, community, unit)?.sort_key();
-    roll_unit::list_ended(ctx.conn, community, newest.number, &[key])?
-        .iter()
-        .rev()
-        .map(|row| Unit::open(ctx.vault, row))
-        .collect()
+    let rows = roll_unit::list_ended(ctx.conn, community, newest.number, &[key])?;
+    rows.iter().rev().map(|row| Unit::open(ctx.vault, row)).collect()
 }
 
 /// A right holder's lookup key and their name as it appears on the roll.
@@ -426,13 +420,8 @@ pub(crate) fn find_holder(
         (Some(Some(number)), Some(identity)) => number.digest == identity.number,
         (Some(_), _) => false,
     };
-    let owners: Vec<&Owner> = stored
-        .content
-        .owners
-        .iter()
-        .filter(|owner| !owner.is_unknown())
-        .filter(has_number)
-        .collect();
+    let known_owners = stored.content.owners.iter().filter(|owner| !owner.is_unknown());
+    let owners: Vec<&Owner> = known_owners.filter(has_number).collect();
 
     let names: Vec<String> = owners.iter().map(|owner| typed::name(&owner.name)).collect();
     let owner =

@@ -15,11 +15,8 @@ impl UnitContent {
             return Vec::new();
         }
 
-        let owners = self
-            .owners
-            .iter()
-            .filter(|owner| !owner.is_unknown() && !owner.has_left_vote_to_heirs());
-        owners.map(|owner| owner.name.clone()).collect()
+        let can_vote = |owner: &&Owner| !owner.is_unknown() && !owner.has_left_vote_to_heirs();
+        self.owners.iter().filter(can_vote).map(|owner| owner.name.clone()).collect()
     }
 
     fn has_owner(&self, owner: &Owner) -> bool {

@@ -62,10 +62,7 @@ pub(super) fn load_import_hints(
         Ok(WordMeaning { column, word: row.word, meaning: row.meaning })
     };
 
-    let words = list(ctx, access)?
-        .into_iter()
-        .filter(|row| row.import_id != *import)
-        .map(parse_row)
-        .collect::<Result<_>>()?;
+    let earlier_rows = list(ctx, access)?.into_iter().filter(|row| row.import_id != *import);
+    let words = earlier_rows.map(parse_row).collect::<Result<_>>()?;
     Ok(Estate { words, flats: super::flats::list_all(ctx, access.community())? })
 }

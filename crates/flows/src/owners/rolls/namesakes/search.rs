@@ -84,10 +84,8 @@ impl Search {
 
             if owner.is_merged() || (affects_count && !owner.is_unknown()) {
                 let position = self.by_name.len();
-                let (_, holdings) = self
-                    .by_name
-                    .entry(name_key)
-                    .or_insert_with(|| (position, Vec::with_capacity(1)));
+                let entry = self.by_name.entry(name_key);
+                let (_, holdings) = entry.or_insert_with(|| (position, Vec::with_capacity(1)));
                 holdings.push((address.clone(), owner));
             }
         }
