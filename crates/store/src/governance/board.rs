@@ -184,12 +184,8 @@ pub fn list_contents(
 }
 
 pub fn list_by_ids(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<BoardEntryRow>> {
-    load_where_in!(
-        conn,
-        board_entries::table.select(BoardEntryRow::as_select()),
-        board_entries::id,
-        ids
-    )
+    let rows = board_entries::table.select(BoardEntryRow::as_select());
+    load_where_in!(conn, rows, board_entries::id, ids)
 }
 
 pub fn take_files_down(conn: &mut Connection, id: &BoardEntryId, at: Timestamp) -> Result<()> {

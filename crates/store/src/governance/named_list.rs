@@ -230,12 +230,8 @@ pub fn list_response_evidence(
     conn: &mut Connection,
     ids: &[&ListLineId],
 ) -> Result<Vec<(ListLineId, String)>> {
-    load_where_in!(
-        conn,
-        list_lines::table.select((list_lines::id, list_lines::evidence)),
-        list_lines::id,
-        ids
-    )
+    let rows = list_lines::table.select((list_lines::id, list_lines::evidence));
+    load_where_in!(conn, rows, list_lines::id, ids)
 }
 
 pub fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {

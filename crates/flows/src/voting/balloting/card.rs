@@ -88,12 +88,8 @@ pub fn load_overview(
                 _ => None,
             };
 
-            poll_statuses.push(FlatPollStatus {
-                poll,
-                credential_source: list.made_by,
-                slip,
-                papers,
-            });
+            let credential_source = list.made_by;
+            poll_statuses.push(FlatPollStatus { poll, credential_source, slip, papers });
         }
     }
 
@@ -102,10 +98,6 @@ pub fn load_overview(
         true => Some(claim::list_by_unit(ctx.conn, access.community(), building, stair, room)?),
         false => None,
     };
-    Ok(FlatOverview {
-        unit,
-        voter: current_voter.filter(|_| access.has_permission(Permission::SeeRoll)),
-        claims,
-        polls: poll_statuses,
-    })
+    let voter = current_voter.filter(|_| access.has_permission(Permission::SeeRoll));
+    Ok(FlatOverview { unit, voter, claims, polls: poll_statuses })
 }

@@ -103,10 +103,8 @@ pub fn save_outcome(
 
 /// Returns the authority's reply for a text, if one has been received.
 pub fn find_reply(ctx: &mut Context<'_>, text: &str) -> Result<Option<Vec<u8>>> {
-    time_stamp::find_reply(ctx.conn, &Digest::of(text.as_bytes()).to_string())?
-        .as_deref()
-        .map(decode)
-        .transpose()
+    let reply = time_stamp::find_reply(ctx.conn, &Digest::of(text.as_bytes()).to_string())?;
+    reply.as_deref().map(decode).transpose()
 }
 
 /// Returns the authority's reply for a poll's opening or certificate, if one has been received.
@@ -121,10 +119,8 @@ pub fn find_poll_reply(
         return find_reply(ctx, outcome.published_certificate());
     }
 
-    time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?
-        .as_deref()
-        .map(decode)
-        .transpose()
+    let reply = time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?;
+    reply.as_deref().map(decode).transpose()
 }
 
 /// Finds a board's earliest timestamped checkpoint in this size range, and returns its size and the

@@ -49,11 +49,8 @@ fn check_plan(rules: &Rules, history: &History, phase: Phase) -> Vec<Concern> {
     } else {
         find_overlap(Activity::RollDisplay, Phase::RollPublished, Phase::RollPublished)
     };
-    let candidates = find_overlap(
-        Activity::CandidateDisplay,
-        Phase::CandidatesPublished,
-        Phase::CandidatesPublished,
-    );
+    let display = Phase::CandidatesPublished;
+    let candidates = find_overlap(Activity::CandidateDisplay, display, display);
     let voting = find_overlap(Activity::Voting, Phase::Open, Phase::Open);
 
     let findings = [

@@ -341,11 +341,8 @@ pub(crate) fn try_unprepared_opening(
     now: Timestamp,
 ) -> UpcomingStep {
     let is_in = |polls: &[PollId]| polls.contains(&poll.row.id);
-    let has_keys = preparations
-        .trustees
-        .iter()
-        .find(|(id, _)| *id == poll.row.id)
-        .map(|(_, has_keys)| *has_keys);
+    let key_status = preparations.trustees.iter().find(|(id, _)| *id == poll.row.id);
+    let has_keys = key_status.map(|(_, has_keys)| *has_keys);
     let has_voters = is_in(&preparations.with_voters);
     let missing = [
         (has_keys.is_none() && !poll.is_paper_only()).then_some(Refusal::TrusteesUnnamed),

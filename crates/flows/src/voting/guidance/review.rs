@@ -323,11 +323,8 @@ pub(crate) fn find_date_concerns(
             let posting_deadline = planner.post_meeting_by(opens.as_millis())?;
             if posting_deadline < history.today {
                 let last_day = planner.last_day(history.today, rules.notice_days.value)?;
-                findings.push(Finding::PeriodsOverlap {
-                    kind: Kind::Meeting,
-                    last_day,
-                    can_be_mended: false,
-                });
+                let kind = Kind::Meeting;
+                findings.push(Finding::PeriodsOverlap { kind, last_day, can_be_mended: false });
             } else if posting_deadline
                 < add_days(history.today, history.posting_days(Phase::Announced))?
             {
@@ -335,11 +332,8 @@ pub(crate) fn find_date_concerns(
             }
 
             let last_date = calendar.date_at(closes.just_before().as_millis())?;
-            let days = last_date
-                .duration_since(calendar.date_at(opens.as_millis())?)
-                .as_hours()
-                .div_euclid(24)
-                .saturating_add(1);
+            let duration = last_date.duration_since(calendar.date_at(opens.as_millis())?);
+            let days = duration.as_hours().div_euclid(24).saturating_add(1);
             let recommended_days = MIN_VOTING_DAYS.min(rules.vote_window_days.value.max.into());
             findings.extend((days < recommended_days).then_some(Finding::VotingShort(days)));
             (history.today, Some(calendar.date_at(opens.as_millis())?), Some(last_date))
@@ -353,11 +347,8 @@ pub(crate) fn find_date_concerns(
         });
     }
     let limit = history.formed.map(|formed| planner.group_limit(formed)).transpose()?;
-    findings.extend(
-        limit
-            .filter(|limit| last_date.is_some_and(|last_date| last_date > *limit))
-            .map(Finding::GroupLimit),
-    );
+    let exceeded = limit.filter(|limit| last_date.is_some_and(|last_date| last_date > *limit));
+    findings.extend(exceeded.map(Finding::GroupLimit));
 
     let nomination = history
         .nomination_until
@@ -372,10 +363,8 @@ pub(crate) fn find_date_concerns(
 /// announcement.
 pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.announcement() else { return Ok(None) };
-    Ok(Planner::new(poll.rules.rules())
-        .post_meeting_by(meeting.opens.as_millis())
-        .ok()
-        .max(Some(local_day(poll, meeting.at)?)))
+    let latest_day = Planner::new(poll.rules.rules()).post_meeting_by(meeting.opens.as_millis());
+    Ok(latest_day.ok().max(Some(local_day(poll, meeting.at)?)))
 }
 
 /// The last day for posting a notice that is due in `phase`.
@@ -455,10 +444,7 @@ fn find_period_concern(
     };
 
     let is_waived = poll.find_waiver(LegalPeriod::Notice).is_some();
-    let finding = Finding::PeriodsOverlap {
-        kind,
-        last_day,
-        can_be_mended: next_phase_date.is_none() && !is_waived,
-    };
+    let can_be_mended = next_phase_date.is_none() && !is_waived;
+    let finding = Finding::PeriodsOverlap { kind, last_day, can_be_mended };
     Ok(Some(Concern { finding, step: None, due: None, is_overdue: true }))
 }

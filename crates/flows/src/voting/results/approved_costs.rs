@@ -18,10 +18,8 @@ pub(crate) fn find_approved_cost(
     poll: &Poll,
     item: usize,
 ) -> Result<Option<Cost>> {
-    let costs: Vec<Cost> = list_costs(&poll.items, &poll.meaning)
-        .into_iter()
-        .filter(|cost| cost.item == item)
-        .collect();
+    let mut costs = list_costs(&poll.items, &poll.meaning);
+    costs.retain(|cost| cost.item == item);
     if costs.is_empty() || !matches!(poll.phase(), Phase::Final | Phase::Filed) {
         return Ok(None);
     }

@@ -129,13 +129,8 @@ pub fn submit(
         id,
     };
     objection::add(ctx.conn, &row)?;
-    raisers::link_statement(
-        ctx,
-        &community.id,
-        StatementKind::Objection,
-        &row.id,
-        &statement.person,
-    )?;
+    let kind = StatementKind::Objection;
+    raisers::link_statement(ctx, &community.id, kind, &row.id, &statement.person)?;
 
     let details = [("number", number.into()), ("about", topic.as_str().into())];
     audit::record(ctx, &community.id, None, Action::ObjectionRaised, &poll.row.id, &details)?;
@@ -173,13 +168,8 @@ pub fn get_details(
     objection: &Objection,
 ) -> Result<Statement> {
     let details = [("number", objection.number.into())];
-    audit::record_in_community(
-        ctx,
-        access,
-        Action::LookedAtObjection,
-        &objection.poll_id,
-        &details,
-    )?;
+    let poll_id = &objection.poll_id;
+    audit::record_in_community(ctx, access, Action::LookedAtObjection, poll_id, &details)?;
     open_statement(ctx, objection)
 }
 
@@ -320,13 +310,8 @@ fn notify_objector(
         Ok(objector) => {
             let number = objection.number.to_string();
             let values = [("number", number.as_str())];
-            raisers::notify_sender(
-                ctx,
-                access.community(),
-                Decision::ObjectionAnswered,
-                &objector,
-                &values,
-            )
+            let community = access.community();
+            raisers::notify_sender(ctx, community, Decision::ObjectionAnswered, &objector, &values)
         }
         Err(error) => {
             tracing::error!(%error, "an objector's contact cannot be read");

@@ -33,11 +33,8 @@ pub fn list_own(
     for id in raisers::list_own_ids(ctx, community, owner, StatementKind::Objection)? {
         let Some(row) = objection::by_id(ctx.conn, &ObjectionId::new(id))? else { continue };
         let poll_title = poll::by_id(ctx.conn, &row.poll_id)?.ok_or(Error::NotFound)?.title;
-        own.push(OwnObjection {
-            statement: objections::open_statement(ctx, &row)?,
-            poll_title,
-            row,
-        });
+        let statement = objections::open_statement(ctx, &row)?;
+        own.push(OwnObjection { statement, poll_title, row });
     }
     own.sort_by_key(|objection| Reverse((objection.row.at, objection.row.number)));
     Ok(own)

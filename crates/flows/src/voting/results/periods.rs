@@ -68,9 +68,6 @@ pub fn find_nomination(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Nomi
 
     // Nominations are accepted while the roll is on display. The phase named after them only adds
     // their review.
-    Ok(Some(NominationPeriod {
-        began: Timestamp::from_millis(roll.at),
-        ended: Timestamp::from_millis(candidates.at),
-        announced,
-    }))
+    let [began, ended] = [roll.at, candidates.at].map(Timestamp::from_millis);
+    Ok(Some(NominationPeriod { began, ended, announced }))
 }

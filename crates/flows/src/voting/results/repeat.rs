@@ -192,11 +192,8 @@ pub(crate) fn list_repeated_numbers(
     let is_repeated = |item: &AgendaItem| {
         originals.iter().any(|original| settles(item, original) && settles(original, item))
     };
-    Ok((1..)
-        .zip(&poll.items)
-        .filter(|(_, item)| is_repeated(item))
-        .map(|(number, _)| number)
-        .collect())
+    let repeated = (1..).zip(&poll.items).filter(|(_, item)| is_repeated(item));
+    Ok(repeated.map(|(number, _)| number).collect())
 }
 
 /// Returns the id of the repeat poll, if it is public.
@@ -236,12 +233,9 @@ pub(super) fn begin(
         .unzip();
 
     // Owners will have slips and notices from both polls, so the titles must differ.
-    let (title, title_number) = polls::find_free_title(
-        ctx,
-        access.community(),
-        &last.row.title,
-        last.meaning.title_number,
-    )?;
+    let community = access.community();
+    let (title, title_number) =
+        polls::find_free_title(ctx, community, &last.row.title, last.meaning.title_number)?;
 
     let content = PollContent {
         convener: None,

@@ -83,10 +83,8 @@ pub fn commit_batches(
     let are_locked: Vec<bool> = writers.iter().map(Option::is_some).collect();
     let locked = batches.iter().zip(writers).filter_map(|(batch, writer)| Some((batch, writer?)));
     let mut committed = commit_locked_batches(ctx, locked.collect())?.into_iter();
-    Ok(are_locked
-        .into_iter()
-        .map(|is_locked| if is_locked { committed.next() } else { None })
-        .collect())
+    let take_committed = |is_locked: bool| if is_locked { committed.next() } else { None };
+    Ok(are_locked.into_iter().map(take_committed).collect())
 }
 
 fn commit_locked_batches(
@@ -112,11 +110,8 @@ fn commit_locked_batches(
     for (((batch, admissions), appended), (writer, _)) in
         admitted.into_iter().zip(appended).zip(&logs)
     {
-        let head = WrittenHead {
-            poll: batch.poll.poll_id().to_owned(),
-            checkpoint: writer.checkpoint(),
-            at: ctx.now,
-        };
+        let poll_id = batch.poll.poll_id().to_owned();
+        let head = WrittenHead { poll: poll_id, checkpoint: writer.checkpoint(), at: ctx.now };
         committed.push(CommittedBatch {
             leaves: settle_ballots(ctx, batch, admissions, appended)?,
             head,
@@ -137,11 +132,8 @@ fn admit_ballots<'b>(
         let session = sessions.get(&incoming.session_id);
         session.filter(|row| row.session.credential == incoming.credential.to_string())
     };
-    let assisted = batch
-        .ballots
-        .iter()
-        .filter_map(|incoming| find_session(incoming))
-        .filter(|row| row.has_helper);
+    let ballot_sessions = batch.ballots.iter().filter_map(|incoming| find_session(incoming));
+    let assisted = ballot_sessions.filter(|row| row.has_helper);
     let assisted: Vec<String> = assisted.map(|row| row.session.credential.clone()).collect();
     let help_mandates = mandates::find_assisted_voters(ctx, batch.poll.poll_id(), &assisted)?;
 

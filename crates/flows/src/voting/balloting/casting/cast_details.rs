@@ -76,25 +76,16 @@ fn load_casts(ctx: &mut Context<'_>, poll: &PollId, number: i64) -> Result<Vec<C
     }
     for row in paper::list_by_voter(ctx.conn, poll, number)? {
         let Some(index) = row.log_idx else { continue };
-        entries.push((
-            index,
-            Channel::Paper,
-            Identification::Witness,
-            row.attested_by.into_iter().collect(),
-        ));
+        let witnesses = row.attested_by.into_iter().collect();
+        entries.push((index, Channel::Paper, Identification::Witness, witnesses));
     }
     entries.sort_by_key(|(index, ..)| *index);
 
     let mut casts = Vec::new();
     for (index, channel, level, witnesses) in entries {
         let at = Timestamp::try_from(minute(log::leaf(ctx, poll, index)?.time))?;
-        casts.push(Cast {
-            at,
-            channel,
-            level,
-            witnesses,
-            is_counted: counted_index == Some(index),
-        });
+        let is_counted = counted_index == Some(index);
+        casts.push(Cast { at, channel, level, witnesses, is_counted });
     }
     Ok(casts)
 }

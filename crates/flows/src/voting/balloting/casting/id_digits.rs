@@ -46,12 +46,8 @@ pub(super) fn matches_last_four(
 ) -> Result<bool> {
     let typed = normalise_last_four(typed);
     let holders = load_holders(ctx, community, voter)?;
-    Ok(holders
-        .iter()
-        .filter_map(Owner::last_four)
-        .filter(|stored| constant_time_eq(stored, &typed))
-        .count()
-        > 0)
+    let stored_digits = holders.iter().filter_map(Owner::last_four);
+    Ok(stored_digits.filter(|stored| constant_time_eq(stored, &typed)).count() > 0)
 }
 
 /// Whether one of the voter's right holders has this name and these last four characters of the ID

@@ -70,11 +70,8 @@ pub(crate) fn list_voters(
         let mut attestations = in_advance.remove(&ballot.voter).unwrap_or_default();
         for logged in on_the_spot.list(ballot.voter) {
             let name = pairs.identify(ctx, &logged.act)?.name().to_owned();
-            attestations.push(Attestation {
-                act: logged.act.clone(),
-                name,
-                valid_until: Timestamp::MAX,
-            });
+            let act = logged.act.clone();
+            attestations.push(Attestation { act, name, valid_until: Timestamp::MAX });
         }
         let witnesses = ballot.select_witnesses(attestations);
 
@@ -107,12 +104,8 @@ fn list_witnessed_ballots(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Wi
             let cast_at = Timestamp::try_from(log::leaf(ctx, poll, method.idx)?.time)?;
             let stored = attestation::Attestation::parse(&method.attested_by)?;
             let has_two_approvers = stored.to_level(method.level) == Identification::TwoWitnesses;
-            ballots.push(WitnessedBallot {
-                voter,
-                cast_at,
-                attested_by: stored.names,
-                has_two_approvers,
-            });
+            let attested_by = stored.names;
+            ballots.push(WitnessedBallot { voter, cast_at, attested_by, has_two_approvers });
         }
     }
     Ok(ballots)

@@ -109,10 +109,8 @@ fn find_destinations(
     let holders: Vec<OwnerId> =
         voters_without_number.iter().flat_map(|(_, holders)| holders.iter().cloned()).collect();
     let phones_by_holder = rolls::load_sms_numbers(ctx, community, &holders)?;
-    phones_by_holder
-        .values()
-        .filter_map(|number| number.as_ref().err())
-        .for_each(log_unreadable_number);
+    let errors = phones_by_holder.values().filter_map(|number| number.as_ref().err());
+    errors.for_each(log_unreadable_number);
 
     for (index, holders) in voters_without_number {
         let numbers: Vec<&SmsNumber> =

@@ -57,11 +57,8 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &PollId) -> Result<Par
 /// voter is not on the list.
 pub fn load_public_extract(ctx: &mut Context<'_>, id: &PollId, number: u32) -> Result<String> {
     let participants = load_participation_list(ctx, id)?;
-    let voter = participants
-        .list
-        .page(None, number.saturating_sub(1), 1)
-        .pop()
-        .filter(|voter| voter.number == number);
+    let next_voter = participants.list.page(None, number.saturating_sub(1), 1).pop();
+    let voter = next_voter.filter(|voter| voter.number == number);
     let (poll, _) = polls::load_public(ctx, id)?;
     sign_extract(ctx, &poll, &voter.ok_or(Error::NotFound)?)?.ok_or(Error::NotFound)
 }
@@ -111,10 +108,8 @@ pub(super) fn sign_extract(
 pub(crate) fn participant_numbers(ctx: &mut Context<'_>, id: &PollId) -> Result<HashSet<i64>> {
     let used_credentials = voted_credentials(ctx, id)?;
     let credentials = voter::credentials(ctx.conn, id)?.into_iter();
-    Ok(credentials
-        .filter(|(point, _)| used_credentials.contains(point))
-        .map(|(_, number)| number)
-        .collect())
+    let used = credentials.filter(|(point, _)| used_credentials.contains(point));
+    Ok(used.map(|(_, number)| number).collect())
 }
 
 fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {

@@ -166,11 +166,8 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
     }
 
     let buildings = normalize_buildings(ctx, community, &buildings)?;
-    Ok(names
-        .into_iter()
-        .zip(buildings)
-        .find(|(_, building)| *building == voter.building)
-        .map(|(name, _)| name))
+    let found = names.into_iter().zip(buildings).find(|(_, building)| *building == voter.building);
+    Ok(found.map(|(name, _)| name))
 }
 
 fn load_progress(
@@ -249,10 +246,8 @@ pub fn list_own(
 
                 // Unlike the holder of a ticket, the owner may know that the paper was handed over.
                 if row.wants == RequestKind::Paper && progress.state == RequestState::Closed {
-                    progress.issued_at = paper::list_hand_overs(ctx.conn, &id, &[number])?
-                        .into_iter()
-                        .map(|(_, at)| at)
-                        .max();
+                    let hand_overs = paper::list_hand_overs(ctx.conn, &id, &[number])?;
+                    progress.issued_at = hand_overs.into_iter().map(|(_, at)| at).max();
                 }
                 if progress.issued_at.is_some() {
                     progress.state = RequestState::Delivered;

@@ -118,11 +118,8 @@ pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
         return Ok(Offer::default());
     };
 
-    let allows_sms = ctx
-        .sms
-        .check_sends_notices()
-        .and(factor::check_level_allowed(&poll.rules, Identification::Sms))
-        .is_ok();
+    let allows_sms = ctx.sms.check_sends_notices().is_ok()
+        && factor::check_level_allowed(&poll.rules, Identification::Sms).is_ok();
     Ok(Offer {
         takes_requests: true,
         has_slip_by_sms: allows_sms

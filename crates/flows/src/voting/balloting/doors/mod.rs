@@ -201,23 +201,15 @@ fn load_households(
             summary.state
         };
 
-        let rows = visits
-            .remove(&summary.number)
-            .unwrap_or_default()
-            .into_iter()
-            .filter(|row| is_valid_visit(row, &summary));
+        let own_visits = visits.remove(&summary.number).unwrap_or_default();
+        let rows = own_visits.into_iter().filter(|row| is_valid_visit(row, &summary));
         let to_visit = |row: visit::Visit| -> Result<Visit> {
             let outcome = row.outcome;
             let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
             let got_paper = outcome == Outcome::WantsPaper
                 && hand_overs.iter().any(|(_, at)| *at >= row.visited_at);
-            Ok(Visit {
-                has_conflict: has_conflict(&row, outcome, &summary, valid_slip),
-                got_paper,
-                row,
-                outcome,
-                visitor,
-            })
+            let has_conflict = has_conflict(&row, outcome, &summary, valid_slip);
+            Ok(Visit { has_conflict, got_paper, row, outcome, visitor })
         };
 
         let request_rows = requests_by_voter.remove(&summary.number).unwrap_or_default();

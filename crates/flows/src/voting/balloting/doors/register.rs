@@ -79,11 +79,8 @@ pub(crate) fn count_unreached_voters(
 }
 
 fn to_address(voter: &VoterSummary) -> UnitAddress {
-    UnitAddress {
-        building: voter.building.clone(),
-        stair: voter.stair.clone(),
-        room: voter.room.clone(),
-    }
+    let [building, stair, room] = [&voter.building, &voter.stair, &voter.room].map(String::clone);
+    UnitAddress { building, stair, room }
 }
 
 fn list_uncertain_recipients(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashSet<i64>> {

@@ -112,12 +112,9 @@ pub fn enter(
     let now = ctx.now;
     let removed: Vec<i64> =
         entry.untick.into_iter().filter(|number| ticks.contains_key(number)).collect();
-    let added: Vec<Tick> = entry
-        .tick
-        .into_iter()
-        .filter(|number| !ticks.contains_key(number))
-        .map(|number| Tick { poll_id: id.clone(), number, entered_at: now })
-        .collect();
+    let new_numbers = entry.tick.into_iter().filter(|number| !ticks.contains_key(number));
+    let added: Vec<Tick> =
+        new_numbers.map(|number| Tick { poll_id: id.clone(), number, entered_at: now }).collect();
     box_tick::remove(ctx.conn, id, &removed)?;
     box_tick::add(ctx.conn, &added)?;
 

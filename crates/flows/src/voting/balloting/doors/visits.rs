@@ -292,10 +292,8 @@ pub(crate) fn pending_request_times(
     poll: &PollId,
 ) -> Result<Vec<Timestamp>> {
     let outcomes = [Outcome::WantsPaper, Outcome::WantsHelp, Outcome::RequestFulfilled];
-    let latest: BTreeMap<i64, Visit> = rows::list_by_outcomes(ctx.conn, poll, &outcomes)?
-        .into_iter()
-        .map(|row| (row.number, row))
-        .collect();
+    let visits = rows::list_by_outcomes(ctx.conn, poll, &outcomes)?;
+    let latest: BTreeMap<i64, Visit> = visits.into_iter().map(|row| (row.number, row)).collect();
 
     let mut request_times = Vec::new();
     for (number, visit) in latest {

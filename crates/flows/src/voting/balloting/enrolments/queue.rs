@@ -101,13 +101,8 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
             let time =
                 if standing.claim.is_phone_change { claims::PHONE_CHANGE_DUE } else { REVIEW_DUE };
             let is_repeat = enrolled_flats.contains(&owner.unit);
-            part.entries.push(Entry {
-                standing,
-                waits_since,
-                due_at: waits_since + time,
-                is_listed,
-                is_repeat,
-            });
+            let due_at = waits_since + time;
+            part.entries.push(Entry { standing, waits_since, due_at, is_listed, is_repeat });
         }
     }
     Ok(queue)

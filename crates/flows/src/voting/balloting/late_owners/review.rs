@@ -203,12 +203,7 @@ fn decline(ctx: &mut Context<'_>, unit: &Unit, change: &mut OwnerChange) -> Resu
     let Some(name) = change.content.added.first() else { return Ok(()) };
     let room = unit.address.to_string();
     let text = format!("{room} 的业主在会议公告之后变更。复核没有通过，新业主不能参加本次表决。");
-    let person = Objector {
-        name: name.clone(),
-        room,
-        contact: "见业主名册".to_owned(),
-        flat: None,
-        sign_in: None,
-    };
+    let contact = "见业主名册".to_owned();
+    let person = Objector { name: name.clone(), room, contact, flat: None, sign_in: None };
     reactions::after_late_claim(ctx, poll_id, Statement { person, text: Zeroizing::new(text) })
 }

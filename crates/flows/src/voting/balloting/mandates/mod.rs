@@ -98,16 +98,8 @@ impl Mandate {
         };
 
         let unit = UnitAddress { building: voter.building, stair: voter.stair, room: voter.room };
-        Ok(Self {
-            row,
-            terms,
-            unit,
-            owner: voter.masked_name,
-            area: voter.area.unsigned_abs(),
-            folder,
-            scans,
-            state,
-        })
+        let area = voter.area.unsigned_abs();
+        Ok(Self { row, terms, unit, owner: voter.masked_name, area, folder, scans, state })
     }
 
     /// Whether the mandate is neither used nor withdrawn.
@@ -141,8 +133,6 @@ pub fn list(
     let visible_rows = mandate::list(ctx.conn, &poll.row.id, after)?
         .into_iter()
         .filter(|(building, _)| access.may_work_in(building));
-    visible_rows
-        .take(usize::try_from(limit).unwrap_or(usize::MAX))
-        .map(|(_, row)| Mandate::read(ctx, poll, row))
-        .collect()
+    let limit = usize::try_from(limit).unwrap_or(usize::MAX);
+    visible_rows.take(limit).map(|(_, row)| Mandate::read(ctx, poll, row)).collect()
 }

@@ -70,10 +70,8 @@ pub fn record(
     }
 
     if kind == MandateKind::Proxy {
-        let proxy_count = mandate::list_by_kind(ctx.conn, id, kind)?
-            .iter()
-            .filter(|other| other.agent == agent)
-            .count();
+        let mandates = mandate::list_by_kind(ctx.conn, id, kind)?;
+        let proxy_count = mandates.iter().filter(|other| other.agent == agent).count();
         if proxy_count >= usize::from(rules.proxy_cap.value) {
             return Err(Refusal::ProxyCapReached.into());
         }
@@ -178,11 +176,8 @@ fn is_only_holder(
 /// Whether the person is under 18. Only resident ID card numbers contain a birth date (GB 11643).
 fn is_minor(identity: &Identity, today: Date) -> bool {
     let is_resident_id = identity.kind == IdentityKind::Person && identity.number.len() == 18;
-    let birth_date = identity
-        .number
-        .get(6..14)
-        .filter(|_| is_resident_id)
-        .and_then(|digits| Date::strptime("%Y%m%d", digits).ok());
+    let birth_digits = identity.number.get(6..14).filter(|_| is_resident_id);
+    let birth_date = birth_digits.and_then(|digits| Date::strptime("%Y%m%d", digits).ok());
     birth_date.is_some_and(|birth_date| {
         (birth_date.year().saturating_add(ADULT_AGE), birth_date.month(), birth_date.day())
             > (today.year(), today.month(), today.day())

@@ -58,11 +58,8 @@ impl Mandate {
                 note.proxy = Some(Representation { agent: agent()?, items, scans });
             }
             Terms::Guardian { .. } => {
-                note.guardian = Some(Representation {
-                    agent: agent()?,
-                    items: (0..poll.items.len()).collect(),
-                    scans,
-                });
+                let items = (0..poll.items.len()).collect();
+                note.guardian = Some(Representation { agent: agent()?, items, scans });
             }
             Terms::Help { witnesses } => note.help = Some(Help { witnesses, scans }),
         }

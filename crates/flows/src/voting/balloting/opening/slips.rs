@@ -154,11 +154,8 @@ pub(super) fn serials_by_voter(
     poll: &PollId,
 ) -> Result<BTreeMap<i64, Serial>> {
     let slips = slip::list_valid(ctx.conn, poll)?;
-    slips
-        .iter()
-        .filter(|slip| slip.sent.is_none())
-        .map(|slip| Ok((slip.number, decrypt_serial(ctx, slip)?)))
-        .collect()
+    let unsent = slips.iter().filter(|slip| slip.sent.is_none());
+    unsent.map(|slip| Ok((slip.number, decrypt_serial(ctx, slip)?))).collect()
 }
 
 /// The slip, valid or void, whose serial was sent by SMS. Searches all polls. Printed slips are not

@@ -79,10 +79,8 @@ impl CeremonyState {
     }
 
     fn message(&self, step: i64, position: i64) -> Option<&str> {
-        self.messages
-            .iter()
-            .find(|message| (message.step, message.place) == (step, position))
-            .map(|message| message.message.as_str())
+        let found = self.messages.iter().find(|row| (row.step, row.place) == (step, position));
+        found.map(|row| row.message.as_str())
     }
 
     /// Returns the joint key holders' messages for a step, each with the holder's number.
@@ -173,13 +171,8 @@ pub fn appoint(
     let mut links = Vec::new();
     for (position, (name, member)) in (1..).zip(trustees) {
         let secret = token::generate(ctx.rng);
-        let seat = TrusteeRow {
-            poll_id: id.clone(),
-            place: position,
-            name,
-            member,
-            link_digest: token::sha256_hex(&secret),
-        };
+        let link_digest = token::sha256_hex(&secret);
+        let seat = TrusteeRow { poll_id: id.clone(), place: position, name, member, link_digest };
         links.push(Link { seat, secret });
     }
 
@@ -215,10 +208,8 @@ pub fn renew_link(
         return Err(Error::NotFound);
     }
 
-    let seat = trustee::list(ctx.conn, &poll.row.id)?
-        .into_iter()
-        .find(|seat| seat.place == position)
-        .ok_or(Error::NotFound)?;
+    let seats = trustee::list(ctx.conn, &poll.row.id)?;
+    let seat = seats.into_iter().find(|seat| seat.place == position).ok_or(Error::NotFound)?;
     let details = [("place", position.into())];
     audit::record_in_community(ctx, access, Action::TrusteeLinked, &poll.row.id, &details)?;
     Ok(Link { seat, secret })
@@ -286,20 +277,15 @@ pub fn submit_message(
     trustee::add(ctx.conn, &new_message)?;
     state.messages.push(new_message);
     let details = [("place", seat.place.into()), ("step", step.into())];
-    audit::record(ctx, &row.community_id, None, Action::TrusteeMessage, &seat.poll_id, &details)?;
+    let community = &row.community_id;
+    audit::record(ctx, community, None, Action::TrusteeMessage, &seat.poll_id, &details)?;
 
     if let Some(list) = build_trustees_json(&state)? {
         trustee::complete_ceremony(ctx.conn, &seat.poll_id, &list)?;
         let digest = Digest::of(list.as_bytes()).to_string();
         state.ceremony.list = Some(list);
-        audit::record(
-            ctx,
-            &row.community_id,
-            None,
-            Action::TrusteesComplete,
-            &seat.poll_id,
-            &[("digest", digest.into())],
-        )?;
+        let details = [("digest", digest.into())];
+        audit::record(ctx, community, None, Action::TrusteesComplete, &seat.poll_id, &details)?;
     }
 
     Ok(TrusteeCeremony { seat, title: row.title, state })
@@ -352,13 +338,11 @@ fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str)
         return refuse("form", ["不是一把公钥", "not a public key"]);
     };
     if key.name.as_ref().is_some_and(|name| *name != seat.name) {
-        return refuse(
-            "name",
-            [
-                "公钥上的姓名与负责人登记的不一样",
-                "the name on the key differs from the one the chair entered",
-            ],
-        );
+        let messages = [
+            "公钥上的姓名与负责人登记的不一样",
+            "the name on the key differs from the one the chair entered",
+        ];
+        return refuse("name", messages);
     }
     if !Trustees::parse(format!("[{message}]").as_bytes()).1.is_empty() {
         return refuse("key", ["公钥或者它的证明不对", "the key or its proof is invalid"]);

@@ -258,14 +258,9 @@ fn build_voter_rows(
     stored: &rolls::StoredRoll,
 ) -> Result<(Vec<Voter>, i64)> {
     let mut rows = Vec::with_capacity(stored.roll.voters().len());
-    let all_holders: Vec<OwnerId> = stored
-        .roll
-        .voters()
-        .iter()
-        .flat_map(|voter| &voter.holders)
-        .filter_map(|index| stored.holder_key(*index))
-        .cloned()
-        .collect();
+    let positions = stored.roll.voters().iter().flat_map(|voter| &voter.holders);
+    let all_holders: Vec<OwnerId> =
+        positions.filter_map(|index| stored.holder_key(*index)).cloned().collect();
 
     let mut phones = BTreeMap::new();
     for (holder, number) in rolls::load_sms_numbers(ctx, &poll.row.community_id, &all_holders)? {
@@ -285,12 +280,9 @@ fn build_voter_rows(
         let holders: Vec<&OwnerId> =
             voter.holders.iter().filter_map(|index| stored.holder_key(*index)).collect();
         let id: VoterId = ctx.new_id();
+        let location = StorageLocation(PHONE_COLUMN, &id);
         let phone = match holders.iter().find_map(|holder| phones.get(*holder)) {
-            Some(phone) => Some(ctx.vault.seal(
-                ctx.rng,
-                StorageLocation(PHONE_COLUMN, &id),
-                phone.as_bytes(),
-            )?),
+            Some(phone) => Some(ctx.vault.seal(ctx.rng, location, phone.as_bytes())?),
             None => None,
         };
 
@@ -300,12 +292,8 @@ fn build_voter_rows(
             phone.is_some() && holders.iter().any(|holder| changes.contains_key(*holder));
         changed_count = changed_count.saturating_add(i64::from(is_changed));
 
-        let other_units: Vec<_> = masked
-            .units
-            .iter()
-            .filter(|unit| unit.counts && unit.address != *address)
-            .map(|unit| &unit.address)
-            .collect();
+        let others = masked.units.iter().filter(|unit| unit.counts && unit.address != *address);
+        let other_units: Vec<_> = others.map(|unit| &unit.address).collect();
         rows.push(Voter {
             id,
             phone,

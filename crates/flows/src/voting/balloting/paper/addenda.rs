@@ -57,11 +57,8 @@ fn weigh_excluded_boxes(
     papers: &[Paper],
     scales: &mut Scales,
 ) -> Result<Option<Addendum>> {
-    let excluded: HashSet<&String> = boxes
-        .iter()
-        .filter(|one| one.find_exclusion(poll).is_some())
-        .map(|one| &one.name)
-        .collect();
+    let excluded_boxes = boxes.iter().filter(|one| one.find_exclusion(poll).is_some());
+    let excluded: HashSet<&String> = excluded_boxes.map(|one| &one.name).collect();
     let box_names: HashMap<PaperId, String> = envelope::list_scans(ctx.conn, &poll.row.id)?
         .into_iter()
         .filter(|scan| !scan.was_recorded)

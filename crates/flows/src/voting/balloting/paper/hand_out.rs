@@ -46,12 +46,9 @@ pub fn create_stock(
     for _ in 0..count {
         let (serial, digest) = generate_unused_serial(ctx, id)?;
         let paper_id: PaperId = ctx.new_id();
+        let location = StorageLocation(SERIAL_COLUMN, &paper_id);
         let row = Paper {
-            serial: ctx.vault.seal(
-                ctx.rng,
-                StorageLocation(SERIAL_COLUMN, &paper_id),
-                serial.to_string().as_bytes(),
-            )?,
+            serial: ctx.vault.seal(ctx.rng, location, serial.to_string().as_bytes())?,
             id: paper_id,
             poll_id: id.to_owned(),
             digest,

@@ -34,10 +34,8 @@ pub fn list(
     limit: i64,
 ) -> Result<Vec<PaperSummary>> {
     check_teller(ctx, access, poll)?;
-    paper::page(ctx.conn, &poll.row.id, after, limit)?
-        .into_iter()
-        .map(|row| summarize_paper(ctx, row))
-        .collect()
+    let rows = paper::page(ctx.conn, &poll.row.id, after, limit)?;
+    rows.into_iter().map(|row| summarize_paper(ctx, row)).collect()
 }
 
 /// Returns the total number of paper ballots in [`list`].
@@ -53,10 +51,8 @@ pub fn list_by_voter(
     number: i64,
 ) -> Result<Vec<PaperSummary>> {
     check_teller(ctx, access, poll)?;
-    paper::list_by_voter(ctx.conn, &poll.row.id, number)?
-        .into_iter()
-        .map(|row| summarize_paper(ctx, row))
-        .collect()
+    let rows = paper::list_by_voter(ctx.conn, &poll.row.id, number)?;
+    rows.into_iter().map(|row| summarize_paper(ctx, row)).collect()
 }
 
 fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSummary> {

@@ -47,11 +47,9 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Standing>> {
         let row =
             paper::by_id(ctx.conn, &paper_id)?.or_inconsistent(&paper_id, "does not exist")?;
         let number = row.number.or_inconsistent(&paper_id, "is pending but was never issued")?;
-        pending.push(Standing {
-            serial: decrypt_serial(ctx, &row)?.grouped(),
-            unit: opening::to_address(&load_voter(ctx, poll, number)?),
-            status: None,
-        });
+        let serial = decrypt_serial(ctx, &row)?.grouped();
+        let unit = opening::to_address(&load_voter(ctx, poll, number)?);
+        pending.push(Standing { serial, unit, status: None });
     }
     Ok(pending)
 }

@@ -64,12 +64,8 @@ pub(super) fn set_aside_disowned(
     });
     let Some(objection) = objection else { return Ok(None) };
 
-    let replacement = Replacement {
-        voter,
-        serial: decrypt_serial(ctx, logged)?.grouped(),
-        objection: objection.number,
-        at: ctx.now,
-    };
+    let serial = decrypt_serial(ctx, logged)?.grouped();
+    let replacement = Replacement { voter, serial, objection: objection.number, at: ctx.now };
     memos::add(ctx, access, poll, &replacement)?;
     paper::set_aside(ctx.conn, &logged.id, InvalidReason::NotTheVoter)?;
     Ok(logged.log_idx)

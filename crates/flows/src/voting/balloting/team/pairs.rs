@@ -45,10 +45,8 @@ impl LoggedActs {
             let Some((account, voter)) = entry.account_id.zip(details.voter) else { continue };
 
             let act = Act::new(&account, entry.at);
-            by_voter
-                .entry(voter)
-                .or_default()
-                .push(LoggedAct { act, received_at: details.received });
+            let logged = LoggedAct { act, received_at: details.received };
+            by_voter.entry(voter).or_default().push(logged);
         }
         Ok(Self(by_voter))
     }
@@ -70,12 +68,8 @@ pub(crate) struct Pairs<'p> {
 
 impl<'p> Pairs<'p> {
     pub(crate) fn new(poll: &'p Poll) -> Self {
-        Self {
-            poll,
-            histories: Histories::default(),
-            people: HashMap::new(),
-            linked: BTreeSet::new(),
-        }
+        let histories = Histories::default();
+        Self { poll, histories, people: HashMap::new(), linked: BTreeSet::new() }
     }
 
     pub(crate) fn identify(&mut self, ctx: &mut Context<'_>, act: &Act) -> Result<Rc<Person>> {

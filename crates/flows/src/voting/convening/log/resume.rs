@@ -184,11 +184,8 @@ pub fn confirm_restore(
 }
 
 fn loss_verdict(row: &RestoredLog, signed_size: i64, accepted: bool) -> Result<RestoreVerdict> {
-    Ok(RestoreVerdict::Lost {
-        entry_count: to_u64(signed_size.saturating_sub(row.kept))?,
-        last_entry_at: row.kept_until,
-        accepted,
-    })
+    let entry_count = to_u64(signed_size.saturating_sub(row.kept))?;
+    Ok(RestoreVerdict::Lost { entry_count, last_entry_at: row.kept_until, accepted })
 }
 
 /// Handles a checkpoint that is provided late, after the log has already resumed without some of
@@ -209,11 +206,8 @@ fn handle_late_checkpoint(
         return Err(Refusal::LossLogged.into());
     }
 
-    let row = RestoredLog {
-        lost_size: Some(signed_size),
-        lost_root: Some(checkpoint.root.to_string()),
-        ..row
-    };
+    let lost_root = Some(checkpoint.root.to_string());
+    let row = RestoredLog { lost_size: Some(signed_size), lost_root, ..row };
     restoration::record_lost_entries(ctx.conn, &row)?;
     resume_log(ctx, &row.poll_id, true)?;
     polls::restart_objection_period(ctx, &row.poll_id)?;
@@ -274,11 +268,8 @@ fn resume_log(
     // A receipt contains no tree root. If it is the only proof, the loss is recorded by the
     // receipt's own log entry.
     if let Some(row) = proven_loss.filter(|row| row.shown_root.is_some()) {
-        let row = RestoredLog {
-            lost_size: Some(row.shown_size),
-            lost_root: row.shown_root.clone(),
-            ..row
-        };
+        let lost_root = row.shown_root.clone();
+        let row = RestoredLog { lost_size: Some(row.shown_size), lost_root, ..row };
         restoration::record_lost_entries(ctx.conn, &row)?;
     }
 

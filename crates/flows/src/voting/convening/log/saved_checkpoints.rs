@@ -20,10 +20,8 @@ pub struct CheckpointUpdate {
 /// Returns the polls whose log can still grow, each with its head. A damaged head is `None`, so
 /// that it does not keep the others from being saved; [`update_checkpoint`] reports it.
 pub fn list_active_logs(ctx: &mut Context<'_>) -> Result<Vec<(PollId, Option<Checkpoint>)>> {
-    Ok(log::list_active(ctx.conn)?
-        .iter()
-        .map(|row| (row.poll_id.clone(), parse_checkpoint(row).ok()))
-        .collect())
+    let rows = log::list_active(ctx.conn)?;
+    Ok(rows.iter().map(|row| (row.poll_id.clone(), parse_checkpoint(row).ok())).collect())
 }
 
 /// Signs the current checkpoint of a poll. Returns `None` if `saved` is that checkpoint already.

@@ -97,11 +97,8 @@ impl Writer {
 
     /// Returns the log's head, including everything appended so far.
     pub fn checkpoint(&self) -> Checkpoint {
-        Checkpoint {
-            origin: self.row.origin.clone(),
-            size: self.tree.size(),
-            root: self.tree.root(),
-        }
+        let origin = self.row.origin.clone();
+        Checkpoint { origin, size: self.tree.size(), root: self.tree.root() }
     }
 
     /// Appends an entry other than a ballot.
@@ -296,11 +293,9 @@ impl Writer {
     fn record_void(&self, ctx: &mut Context<'_>, voided_index: u64, index: u64) -> Result<()> {
         let poll = &self.row.poll_id;
         let idx = to_i64(voided_index)?;
+        let entry = Entity::part(poll, "log entry", idx);
         let (credential, _) = ballot::credential_and_void_idx(ctx.conn, poll, idx)?
-            .or_inconsistent(
-                Entity::part(poll, "log entry", idx),
-                "is voided but is not a ballot",
-            )?;
+            .or_inconsistent(entry, "is voided but is not a ballot")?;
         ballot::void(ctx.conn, poll, idx, to_i64(index)?)?;
 
         let last = ballot::last_valid_index(ctx.conn, poll, &credential)?;

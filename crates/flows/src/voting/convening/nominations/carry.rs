@@ -54,11 +54,9 @@ pub(crate) fn copy_active_nominations(
 
     let count = nominations.len();
     for stored in nominations {
-        let current_photo = stored
-            .content
-            .as_ref()
-            .and_then(|content| content.nomination.form().photo)
-            .map(|photo| photo.to_string());
+        let photo_digest =
+            stored.content.as_ref().and_then(|content| content.nomination.form().photo);
+        let current_photo = photo_digest.map(|photo| photo.to_string());
         copy_nomination(ctx, stored, target, |photo| current_photo.as_deref() == Some(photo))?;
     }
 
@@ -114,10 +112,8 @@ pub(super) fn withdraw_from_restarts(
     if !published_ids(ctx, poll)?.contains(&stored.row.id) {
         return stored.erase(ctx);
     }
-    content.nomination = content
-        .nomination
-        .withdraw(ctx.now.as_millis(), Phase::Nominating)
-        .map_err(convert_refusal)?;
+    let withdrawn = content.nomination.withdraw(ctx.now.as_millis(), Phase::Nominating);
+    content.nomination = withdrawn.map_err(convert_refusal)?;
     stored.save_content(ctx, content)
 }
 

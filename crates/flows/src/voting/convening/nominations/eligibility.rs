@@ -339,9 +339,7 @@ pub(crate) fn trace_candidate(
 
     let stored = StoredNomination::open(ctx, row)?;
     let traced = trace(ctx, &poll.row.community_id, &stored)?;
-    Ok(Some(CandidateOnRoll {
-        name: traced.name().to_owned(),
-        building: traced.content.nomination.form().unit.building.clone(),
-        holding: traced.holding,
-    }))
+    let name = traced.name().to_owned();
+    let building = traced.content.nomination.form().unit.building.clone();
+    Ok(Some(CandidateOnRoll { name, building, holding: traced.holding }))
 }

@@ -53,12 +53,8 @@ fn list_recommenders(
 
     let mut people = Vec::new();
     for number in voters {
-        let voter = stored
-            .roll
-            .voters()
-            .iter()
-            .find(|voter| voter.number == *number)
-            .ok_or(Refusal::Recommenders)?;
+        let voter = stored.roll.voters().iter().find(|voter| voter.number == *number);
+        let voter = voter.ok_or(Refusal::Recommenders)?;
         for holder in voter.holders.iter().filter_map(|position| stored.holder_key(*position)) {
             let phones = rolls::list_phones(ctx, &poll.row.community_id, holder)?;
             people.push(RollPerson::new(holder, "", phones));

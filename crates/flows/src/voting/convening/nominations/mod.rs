@@ -255,11 +255,8 @@ impl FormInput {
 fn address_for_form(address: &UnitAddress) -> UnitAddress {
     let UnitAddress { building, stair, room } = address.clone();
     let is_number = !building.is_empty() && building.bytes().all(|byte| byte.is_ascii_digit());
-    UnitAddress {
-        building: if is_number { format!("{building}栋") } else { building },
-        stair,
-        room,
-    }
+    let building = if is_number { format!("{building}栋") } else { building };
+    UnitAddress { building, stair, room }
 }
 
 const fn to_origin_kind(origin: &Origin) -> OriginKind {
@@ -316,10 +313,8 @@ impl StoredNomination {
             return self.erase(ctx);
         }
 
-        content.nomination = content
-            .nomination
-            .withdraw(ctx.now.as_millis(), phase_for_nominees(poll))
-            .map_err(convert_refusal)?;
+        let withdrawn = content.nomination.withdraw(ctx.now.as_millis(), phase_for_nominees(poll));
+        content.nomination = withdrawn.map_err(convert_refusal)?;
 
         if let Some(candidate) = published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
         {
@@ -471,11 +466,7 @@ fn is_on_roll(
     let Some(version) = polls::current_version_id(ctx, poll)? else { return Ok(false) };
     let community = &poll.row.community_id;
     let Some(unit) = rolls::find_unit(ctx, community, &version, address)? else { return Ok(false) };
-    Ok(unit
-        .content
-        .owners
-        .iter()
-        .any(|owner| owner.key(ctx.vault, community, &unit.address) == *holder))
+    Ok(unit.list_holder_keys(ctx.vault, community).contains(holder))
 }
 
 /// Stores a nomination, unless it [duplicates] another one.

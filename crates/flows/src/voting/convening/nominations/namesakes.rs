@@ -35,11 +35,8 @@ impl NomineeNames {
         let names = nominations.into_iter().filter_map(|stored| {
             let content = stored.content.as_ref()?;
             let name = content.nomination.form().name.clone();
-            Some(NomineeName {
-                nomination: stored.row.id.clone(),
-                name,
-                phone: content.phone.clone(),
-            })
+            let nomination = stored.row.id.clone();
+            Some(NomineeName { nomination, name, phone: content.phone.clone() })
         });
         Self(names.collect())
     }

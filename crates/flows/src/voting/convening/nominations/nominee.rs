@@ -37,11 +37,8 @@ pub fn send_code(
 
     let identity = identity.validate()?;
     let community = &poll.row.community_id;
-    let scope = CodeScope {
-        community,
-        purpose: Purpose::SelfNomination,
-        subject: &identity.subject(&poll.row.id),
-    };
+    let subject = identity.subject(&poll.row.id);
+    let scope = CodeScope { community, purpose: Purpose::SelfNomination, subject: &subject };
     let phone = identity.reserve_phone(ctx, scope)?;
     codes::send(ctx, scope, phone.as_deref().map(String::as_str))
 }

@@ -39,11 +39,8 @@ impl RollPerson {
         name: &str,
         phones: impl IntoIterator<Item = Zeroizing<String>>,
     ) -> Self {
-        Self {
-            holder: holder.to_owned(),
-            name: typed::name(name),
-            phones: phones.into_iter().collect(),
-        }
+        let phones = phones.into_iter().collect();
+        Self { holder: holder.to_owned(), name: typed::name(name), phones }
     }
 
     pub(super) fn of_nomination(holder: &OwnerId, content: &Content) -> Self {

@@ -162,10 +162,8 @@ pub(super) fn order_by_draw(
     poll: &Poll,
     accepted: &[AcceptedCandidate],
 ) -> Result<(Vec<usize>, i64)> {
-    let last = list_draws(ctx, poll)?
-        .pop()
-        .filter(|last| last.includes_all(accepted))
-        .ok_or(Refusal::DrawMissing)?;
+    let last = list_draws(ctx, poll)?.pop();
+    let last = last.filter(|last| last.includes_all(accepted)).ok_or(Refusal::DrawMissing)?;
     let order = last.order.ok_or(Refusal::DrawMissing)?;
     let ids =
         order.iter().filter_map(|position| last.entrants.get(*position)).map(|entrant| &entrant.id);
@@ -241,10 +239,8 @@ pub fn enter_seed(
     check_list_editable(&poll)?;
     let seed = fields::line("seed", seed, 200)?;
 
-    let last = list_draws(ctx, &poll)?
-        .pop()
-        .filter(|last| last.row.seed.is_none())
-        .ok_or(Refusal::DrawMissing)?;
+    let last = list_draws(ctx, &poll)?.pop();
+    let last = last.filter(|last| last.row.seed.is_none()).ok_or(Refusal::DrawMissing)?;
     if last.row.seed_from > ctx.now {
         return Err(Refusal::DrawTooEarly.into());
     }

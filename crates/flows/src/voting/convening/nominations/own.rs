@@ -103,17 +103,12 @@ pub(super) fn find_by_pass(
     secret: &str,
 ) -> Result<(StoredNomination, Poll)> {
     let row = nomination::by_number(ctx.conn, number)?.ok_or(Refusal::NominationUnknown)?;
-    let (poll, owner) = polls::load_public(ctx, &row.poll_id)
-        .and_then(|(poll, community)| {
-            Ok((poll, pass::authenticate_remembered(ctx, &community.id, secret)?))
-        })
-        .map_err(|error| {
-            if matches!(error, Error::Refused(_) | Error::NotFound) {
-                Refusal::NominationUnknown.into()
-            } else {
-                error
-            }
-        })?;
+    let conceal = |error: Error| match error {
+        Error::Refused(_) | Error::NotFound => Error::from(Refusal::NominationUnknown),
+        other => other,
+    };
+    let (poll, community) = polls::load_public(ctx, &row.poll_id).map_err(conceal)?;
+    let owner = pass::authenticate_remembered(ctx, &community.id, secret).map_err(conceal)?;
     if owner.holder != row.holder || owner.phone_lender.is_some() {
         return Err(Refusal::NominationUnknown.into());
     }

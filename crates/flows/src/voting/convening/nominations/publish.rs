@@ -182,10 +182,8 @@ pub(crate) fn find_published_content(
 /// Whether the published list shows this photo.
 pub(super) fn shows_photo(poll: &Poll, digest: &str) -> bool {
     let candidates: &[Candidate] = poll.election().map_or(&[], |election| &election.candidates);
-    candidates
-        .iter()
-        .filter_map(|candidate| candidate.photo)
-        .any(|photo| photo.to_string() == digest)
+    let mut photos = candidates.iter().filter_map(|candidate| candidate.photo);
+    photos.any(|photo| photo.to_string() == digest)
 }
 
 /// Whether the accepted candidates differ from the published list, which must then be published
@@ -266,11 +264,8 @@ pub struct PublishedList {
 pub fn list(ctx: &mut Context<'_>, id: &PollId) -> Result<PublishedList> {
     let (poll, _) = polls::load_public(ctx, id)?;
     polls::check_candidates_public(ctx, &poll)?;
-    let publication = poll
-        .course
-        .candidates()
-        .filter(|_| poll.row.candidates.is_some())
-        .ok_or(Error::NotFound)?;
+    let publication = poll.course.candidates().filter(|_| poll.row.candidates.is_some());
+    let publication = publication.ok_or(Error::NotFound)?;
 
     let order = candidate_order::find(ctx.conn, id)?
         .or_inconsistent(id, "has published candidates but no ballot order")?;

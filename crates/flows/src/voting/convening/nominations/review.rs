@@ -297,13 +297,8 @@ pub fn review(
     // A member who also counts the ballots reviews as a member.
     let is_member = access.roles().contains(&Role::Member);
     let role = if role == Office::Teller && is_member { Office::Member } else { role };
-    let review = Review {
-        by: Person(access.caller().account.to_string()),
-        role,
-        at: ctx.now.as_millis(),
-        verdict,
-        note: clean_text(note),
-    };
+    let by = Person(access.caller().account.to_string());
+    let review = Review { by, role, at: ctx.now.as_millis(), verdict, note: clean_text(note) };
 
     let nominee = RollPerson::of_nomination(&stored.row.holder, &content);
     if accepts && is_sitting(ctx, &poll, &nominee)? {

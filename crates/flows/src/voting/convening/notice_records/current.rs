@@ -57,11 +57,8 @@ pub(crate) fn find_current_notice(
 
 /// Loads the meeting notices of the announced polls in two queries.
 pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
-    let ids: Vec<&PollId> = polls
-        .iter()
-        .filter(|poll| poll.phase() == Phase::Announced)
-        .map(|poll| &poll.row.id)
-        .collect();
+    let announced = polls.iter().filter(|poll| poll.phase() == Phase::Announced);
+    let ids: Vec<&PollId> = announced.map(|poll| &poll.row.id).collect();
     let (notice_rows, posting_rows) =
         rows::list_frozen_with_postings(ctx.conn, &ids, Kind::Meeting)?;
 

@@ -78,16 +78,8 @@ pub(crate) fn prepare_announcement(
     let objections =
         steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
     let frozen_roll = roll.map(|roll| roll.digest);
-    Ok((
-        Action::Announce {
-            package: checked,
-            frozen_roll,
-            objections,
-            opens: opens.as_millis(),
-            closes: closes.as_millis(),
-        },
-        package,
-    ))
+    let [opens, closes] = [opens.as_millis(), closes.as_millis()];
+    Ok((Action::Announce { package: checked, frozen_roll, objections, opens, closes }, package))
 }
 
 /// The package that would be announced now.

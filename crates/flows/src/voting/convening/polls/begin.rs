@@ -155,11 +155,8 @@ pub(crate) fn copy_poll_row(
 
 /// Appends `suffix` to a title, which is shortened if both would not fit.
 pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
-    title
-        .chars()
-        .take(MAX_TITLE_LEN.saturating_sub(suffix.chars().count()))
-        .chain(suffix.chars())
-        .collect()
+    let kept_len = MAX_TITLE_LEN.saturating_sub(suffix.chars().count());
+    title.chars().take(kept_len).chain(suffix.chars()).collect()
 }
 
 /// Creates a poll under the community's saved rules. If there are none, it uses the rules of

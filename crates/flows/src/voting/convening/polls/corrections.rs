@@ -76,10 +76,8 @@ impl Corrections {
         }
 
         let older_versions = roll::page(ctx.conn, community, current.number, current.number)?;
-        Ok(older_versions
-            .into_iter()
-            .find(|version| !is_correction(version))
-            .map(|published| Self { published, corrected: current }))
+        let published = older_versions.into_iter().find(|version| !is_correction(version));
+        Ok(published.map(|published| Self { published, corrected: current }))
     }
 
     /// The corrected list, with its differences from the published one.

@@ -68,11 +68,8 @@ pub fn find_missing_holidays(
         };
         let poll = Poll::from_row(row)?;
         if let Some(year) = missing_holiday_year(&poll, now) {
-            polls.push(MissingHolidays {
-                poll: id,
-                year,
-                is_fixable: poll.phase() < Phase::Announced,
-            });
+            let is_fixable = poll.phase() < Phase::Announced;
+            polls.push(MissingHolidays { poll: id, year, is_fixable });
         }
     }
 

@@ -360,10 +360,8 @@ impl Poll {
 
     /// Sets or removes the published candidates.
     fn set_candidates(&mut self, candidates: Option<Vec<Candidate>>) -> Result<()> {
-        self.row.candidates = candidates
-            .as_ref()
-            .map(|list| column::to_json("polls.candidates", list))
-            .transpose()?;
+        let json = candidates.as_ref().map(|list| column::to_json("polls.candidates", list));
+        self.row.candidates = json.transpose()?;
         let candidates = candidates.unwrap_or_default();
         for item in &mut self.items {
             if let AgendaItem::Committee(item) = item {
@@ -494,13 +492,8 @@ pub fn list_all_public_polls(
 pub fn format_voting_end(poll: &Poll) -> Option<String> {
     let (day, minutes) =
         poll.rules.rules().calendar.value.end_at(poll.ends_at()?.as_millis()).ok()?;
-    Some(format!(
-        "{}月{}日{:02}:{:02}",
-        day.month(),
-        day.day(),
-        minutes.div_euclid(60),
-        minutes.rem_euclid(60)
-    ))
+    let (hour, minute) = (minutes.div_euclid(60), minutes.rem_euclid(60));
+    Some(format!("{}月{}日{:02}:{:02}", day.month(), day.day(), hour, minute))
 }
 
 /// Formats the announced first day of voting: `3月17日`.
@@ -612,12 +605,8 @@ pub(crate) fn apply_by_ruling(
     reason: Option<String>,
 ) -> Result<()> {
     let at = take_time(ctx, poll)?;
-    let act = Act {
-        by: Actor::Person(Office::Chair),
-        at: at.as_millis(),
-        action,
-        override_reason: reason,
-    };
+    let by = Actor::Person(Office::Chair);
+    let act = Act { by, at: at.as_millis(), action, override_reason: reason };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
 

@@ -59,10 +59,8 @@ impl Poll {
     /// Returns the latest time to which voting can be extended, or `None` if an extension is not
     /// allowed or has already been used.
     pub fn find_extension_limit(&self) -> Option<Timestamp> {
-        self.course
-            .latest_end()
-            .filter(|_| self.course.extended().is_none())
-            .map(Timestamp::from_millis)
+        let latest_end = self.course.latest_end().filter(|_| self.course.extended().is_none());
+        latest_end.map(Timestamp::from_millis)
     }
 }
 
@@ -87,21 +85,13 @@ pub(crate) fn waive_notice_period(
     let chair_reason = reasons.by_period.get(&LegalPeriod::Notice).or(reasons.general.as_ref());
     let reason = chair_reason.map_or("?", String::as_str);
     let now = super::take_time(ctx, poll)?;
-    let next = poll.course.excuse_notice(
-        (access.actor(), now.as_millis()),
-        posted_since.map(Timestamp::as_millis),
-        reason,
-        &poll.rules,
-    );
+    let act = (access.actor(), now.as_millis());
+    let posted_since = posted_since.map(Timestamp::as_millis);
+    let next = poll.course.excuse_notice(act, posted_since, reason, &poll.rules);
     let next = next.map_err(|refusal| explained_error(poll, refusal))?;
     if chair_reason.is_none() {
-        return Err(Error::InvalidFields(
-            next.overrides()
-                .last()
-                .map(|period| missing_reason_error(poll, period))
-                .into_iter()
-                .collect(),
-        ));
+        let error = next.overrides().last().map(|period| missing_reason_error(poll, period));
+        return Err(Error::InvalidFields(error.into_iter().collect()));
     }
 
     poll.course = next;

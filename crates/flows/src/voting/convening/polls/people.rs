@@ -10,12 +10,8 @@ impl Poll {
     pub(crate) fn meeting(&self) -> Meeting<'_> {
         let notice_at = self.announcement().map_or(Timestamp::MAX, |meeting| meeting.at);
         let row = &self.row;
-        Meeting {
-            community: &row.community_id,
-            poll: &row.id,
-            created_at: row.created_at,
-            notice_at,
-        }
+        let community = &row.community_id;
+        Meeting { community, poll: &row.id, created_at: row.created_at, notice_at }
     }
 
     /// Loads the person behind an account that is acting now.

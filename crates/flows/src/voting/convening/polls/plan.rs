@@ -19,13 +19,8 @@ const MAX_STEPS: i64 = 10_000;
 
 /// Converts a timestamp recorded by the service to a date in the poll's time zone.
 pub(crate) fn local_day(poll: &Poll, at: Timestamp) -> Result<Date> {
-    Ok(poll
-        .rules
-        .rules()
-        .calendar
-        .value
-        .date_at(at.as_millis())
-        .or_internal("a time beyond the calendar")?)
+    let calendar = &poll.rules.rules().calendar.value;
+    Ok(calendar.date_at(at.as_millis()).or_internal("a time beyond the calendar")?)
 }
 
 fn group_formation_date(community: &Community) -> Option<Date> {
@@ -218,10 +213,8 @@ pub(crate) fn plan_calendar_with(
 fn set_filing_deadline(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Result<()> {
     let community = community::get(ctx.conn, &poll.row.community_id)?;
     let law = law::of_community(&community)?;
-    let due = stages
-        .iter()
-        .find(|stage| stage.phase == Phase::Counted)
-        .and_then(|stage| law.due(Duty::ReportDecision, stage.from));
+    let count_stage = stages.iter().find(|stage| stage.phase == Phase::Counted);
+    let due = count_stage.and_then(|stage| law.due(Duty::ReportDecision, stage.from));
 
     if let Some(filing) = stages.iter_mut().find(|stage| stage.phase == Phase::Filed) {
         filing.until = due.or(filing.until);
@@ -275,11 +268,8 @@ pub(crate) fn propose_voting_year(
 ) -> Result<i16> {
     let (rules, history) = load_planning_defaults(ctx, community, elects)?;
     let stages = Planner::new(rules.rules()).plan(&history).unwrap_or_default();
-    Ok(stages
-        .iter()
-        .find(|stage| stage.phase == Phase::Open)
-        .map_or(history.today, |stage| stage.from)
-        .year())
+    let voting = stages.iter().find(|stage| stage.phase == Phase::Open);
+    Ok(voting.map_or(history.today, |stage| stage.from).year())
 }
 
 /// Returns the announced nomination deadline, or `None` if nominations are not open.

@@ -62,11 +62,8 @@ pub(super) fn step_error(
     }
 
     let messages = [Language::Chinese, Language::English].map(|language| refusal.words(language));
-    let base = explanation(poll, refusal).unwrap_or(Explanation {
-        messages,
-        latest: None,
-        fields: Vec::new(),
-    });
+    let plain = Explanation { messages, latest: None, fields: Vec::new() };
+    let base = explanation(poll, refusal).unwrap_or(plain);
     Error::Explained(Refusal::Course(refusal), Box::new(Explanation { fields, ..base }))
 }
 

@@ -22,11 +22,8 @@ impl Poll {
 
 /// Returns the index of the first building or stairwell that has no voters.
 pub(super) fn find_empty_part(scope: &[Part], roll: &Roll) -> Option<usize> {
-    let units = roll
-        .voters()
-        .iter()
-        .flat_map(|voter| &voter.units)
-        .filter_map(|unit| roll.units().get(*unit));
+    let unit_positions = roll.voters().iter().flat_map(|voter| &voter.units);
+    let units = unit_positions.filter_map(|unit| roll.units().get(*unit));
     scope.iter().position(|part| !units.clone().any(|unit| part.covers(&unit.address)))
 }
 

@@ -105,14 +105,8 @@ pub(crate) fn remove_candidate(
     }
 
     let details = [("candidate", candidate.into())];
-    audit::record(
-        ctx,
-        &poll.row.community_id,
-        account,
-        Entry::CandidateStruck,
-        &poll.row.id,
-        &details,
-    )
+    let community = &poll.row.community_id;
+    audit::record(ctx, community, account, Entry::CandidateStruck, &poll.row.id, &details)
 }
 
 /// Marks the removed candidates in a package, for printing paper ballots.
@@ -138,8 +132,6 @@ fn log_candidate_removal(ctx: &mut Context<'_>, poll: &PollId, strike: &Strike) 
 
 /// Logs the candidate removals made before voting began. Called right after the log is started.
 pub(crate) fn log_pending_removals(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    poll.removed_candidates
-        .iter()
-        .filter(|struck| struck.log_index.is_none())
-        .try_for_each(|struck| log_candidate_removal(ctx, &poll.row.id, &struck.strike))
+    let mut unlogged = poll.removed_candidates.iter().filter(|struck| struck.log_index.is_none());
+    unlogged.try_for_each(|struck| log_candidate_removal(ctx, &poll.row.id, &struck.strike))
 }

@@ -63,11 +63,9 @@ pub(super) fn check_not_recalled(
     }
 
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let linked = stored_term
-        .term
-        .members
-        .iter()
-        .filter(|member| member.account.as_deref() == Some(account.as_str()));
+    let members = &stored_term.term.members;
+    let linked =
+        members.iter().filter(|member| member.account.as_deref() == Some(account.as_str()));
     let mut own_seats =
         linked.chain(committee::guards::list_own_seats(ctx, &stored_term, account)?);
     let faces_recall = own_seats

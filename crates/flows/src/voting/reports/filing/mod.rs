@@ -194,11 +194,9 @@ impl FilingHistory {
     /// The first submission meets the deadline, however long the office takes and whatever
     /// corrections it requests. Only a refusal makes a new filing necessary.
     pub(crate) fn find_submission_time(&self, counted_at: Timestamp) -> Option<Timestamp> {
-        let since_last_refusal = self
-            .exchanges
-            .iter()
-            .rev()
-            .take_while(|exchange| exchange.event != OfficeEvent::Refused);
+        let newest_first = self.exchanges.iter().rev();
+        let since_last_refusal =
+            newest_first.take_while(|exchange| exchange.event != OfficeEvent::Refused);
         let received = since_last_refusal.filter(|exchange| {
             matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
         });

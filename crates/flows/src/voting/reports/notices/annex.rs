@@ -184,10 +184,8 @@ pub fn list_annexes(
             else {
                 return Ok(Vec::new());
             };
-            read_roll(ctx, poll, reader)?
-                .map(|list| Annex::Roll(list, digest))
-                .into_iter()
-                .collect()
+            let masked_roll = read_roll(ctx, poll, reader)?;
+            masked_roll.map(|list| Annex::Roll(list, digest)).into_iter().collect()
         }
         Kind::DraftRules => {
             vec![Annex::Drafts(poll.items.iter().filter_map(find_rules_draft).collect())]

@@ -33,10 +33,8 @@ pub fn draft_delivery_notice(
         remaining = remaining.saturating_sub(flat.chars().count()).saturating_sub(1);
         remaining > 0
     };
-    let flats = households
-        .iter()
-        .filter(|household| index.needs_notice(household))
-        .map(|household| household.summary.unit.to_string());
+    let unnotified = households.iter().filter(|household| index.needs_notice(household));
+    let flats = unnotified.map(|household| household.summary.unit.to_string());
     let flats = flats.take_while(fits).collect::<Vec<_>>().join("、");
     if flats.is_empty() {
         return Err(Refusal::NobodyUnreachable.into());

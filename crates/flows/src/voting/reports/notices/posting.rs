@@ -43,12 +43,8 @@ pub fn record_posting_check(
     let fault = |field, reason| Refusal::Field { field, reason };
     let is_same_place =
         |place: &&String| **place == observation.place || **place == clean_line(&observation.place);
-    let place = notice
-        .places
-        .iter()
-        .find(is_same_place)
-        .ok_or(fault("place", FieldError::Unknown))?
-        .clone();
+    let place = notice.places.iter().find(is_same_place);
+    let place = place.ok_or(fault("place", FieldError::Unknown))?.clone();
     if ctx.now < frozen_at && observation.at < frozen_at {
         return Err(fields::invalid_field("at", "unknown", CLOCK_BEHIND));
     }

@@ -474,14 +474,12 @@ pub fn freeze(
     audit::record_in_community(ctx, access, Entry::NoticeFrozen, &row.id, &details)?;
 
     let version = version.saturating_add(1);
-    Notice::from_row(
-        ctx,
-        rows::Notice {
-            version,
-            digest: Some(digest),
-            frozen_at: Some(now),
-            frozen_by: Some(account_id),
-            ..row
-        },
-    )
+    let row = rows::Notice {
+        version,
+        digest: Some(digest),
+        frozen_at: Some(now),
+        frozen_by: Some(account_id),
+        ..row
+    };
+    Notice::from_row(ctx, row)
 }

@@ -35,10 +35,8 @@ pub(super) fn write_archives<F: Write>(
     };
 
     let ParsedOpening { row: opening_row, .. } = &source.parsed_opening;
-    let time = source
-        .history
-        .timestamp()
-        .or_inconsistent(source.id(), "is closed, but its log has no end")?;
+    let time = source.history.timestamp();
+    let time = time.or_inconsistent(source.id(), "is closed, but its log has no end")?;
     let create_writer = |out, credentials: &str| {
         let setup = SetupFiles {
             election: opening_row.election.as_bytes(),

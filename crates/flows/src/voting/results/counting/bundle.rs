@@ -215,12 +215,8 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
 
     // Leaves out entries logged after the cancellation, such as objections, so that the record does
     // not change any more.
-    let end = source
-        .history
-        .cancelled
-        .as_ref()
-        .or_inconsistent(&id, "is cancelled, but its log does not say so")?
-        .index;
+    let cancellation = source.history.cancelled.as_ref();
+    let end = cancellation.or_inconsistent(&id, "is cancelled, but its log does not say so")?.index;
     let end = i64::try_from(end)?.saturating_add(1);
     let source = if end == size { source } else { RecordSource::load(ctx, source.poll, end)? };
 

@@ -67,11 +67,9 @@ impl ResultSource<'_> {
         }
         writer.file(files::CERTIFICATE, public.certificate.as_bytes())?;
 
-        let Supplement { facts, size } = self
-            .decryption
-            .supplement
-            .clone()
-            .or_inconsistent(source.id(), "has logged no facts")?;
+        let supplement = self.decryption.supplement.clone();
+        let Supplement { facts, size } =
+            supplement.or_inconsistent(source.id(), "has logged no facts")?;
         let decision = Decision::read(current).or_corrupt(CERTIFICATE_COLUMN)?;
         let disclosure = Disclosure::of(&decision, rules, &strikes, facts, rulings);
         let supplement = publisher.supplement(&public.certificate, size, &disclosure)?;

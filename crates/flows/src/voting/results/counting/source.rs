@@ -114,12 +114,9 @@ impl RecordSource {
                 .and_then(|index| u64::try_from(index).ok())
                 .is_some_and(|index| index < sheet_log_size)
         };
-        self.poll
-            .removed_candidates
-            .iter()
-            .filter(|removal| is_before_sheet(removal.log_index))
-            .map(|removal| removal.strike.clone())
-            .collect()
+        let removals = self.poll.removed_candidates.iter();
+        let before_sheet = removals.filter(|removal| is_before_sheet(removal.log_index));
+        before_sheet.map(|removal| removal.strike.clone()).collect()
     }
 
     /// The lines of `ballots.jsonl`.

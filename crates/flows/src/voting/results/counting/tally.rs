@@ -57,10 +57,8 @@ pub(super) fn sum_ballots<W: Write>(
         people: source.credentials.people.as_bytes(),
         area: source.credentials.area.as_bytes(),
     };
-    let time = source
-        .history
-        .timestamp()
-        .or_inconsistent(source.id(), "is closed, but its log has no end")?;
+    let time = source.history.timestamp();
+    let time = time.or_inconsistent(source.id(), "is closed, but its log has no end")?;
     let pair = Pair::create(people, area, time, &files).map_err(internal_error)?;
     let mut sums = ArchiveSums { pair, ballots: 0, area: 0 };
 
@@ -81,14 +79,10 @@ pub(super) fn sum_ballots<W: Write>(
                 .ballot(bytes, checked.ok_or_else(|| internal_error(PairFault::Unchecked))?)
                 .map_err(internal_error)?;
 
-            let (_, entry) = source
-                .area_credentials
-                .find(&logged.credential)
-                .ok_or_else(|| internal_error(PairFault::Setup))?;
-            sums.area = sums
-                .area
-                .checked_add(entry.weight)
-                .or_inconsistent(source.id(), "has ballots whose areas overflow")?;
+            let listed = source.area_credentials.find(&logged.credential);
+            let (_, entry) = listed.ok_or_else(|| internal_error(PairFault::Setup))?;
+            let area = sums.area.checked_add(entry.weight);
+            sums.area = area.or_inconsistent(source.id(), "has ballots whose areas overflow")?;
             sums.ballots = sums.ballots.saturating_add(1);
         }
         sums.pair.settle();
@@ -111,11 +105,8 @@ pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
     let tally_events = pair.tally_events().or_inconsistent(id, "has sums but no tally events")?;
 
-    let sheet = source
-        .history
-        .sheet
-        .as_ref()
-        .or_inconsistent(id, "has a tally sheet that is not in its log")?;
+    let sheet = source.history.sheet.as_ref();
+    let sheet = sheet.or_inconsistent(id, "has a tally sheet that is not in its log")?;
     let statement =
         Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
 

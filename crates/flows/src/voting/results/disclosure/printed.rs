@@ -29,11 +29,8 @@ impl PrintedDisclosure {
 
     /// Returns every sentence, the most important first.
     pub fn all_lines(&self) -> Vec<String> {
-        [&self.warnings, &self.notes, &self.figures, &self.details]
-            .into_iter()
-            .flatten()
-            .cloned()
-            .collect()
+        let sections = [&self.warnings, &self.notes, &self.figures, &self.details];
+        sections.into_iter().flatten().cloned().collect()
     }
 
     fn add(&mut self, line: Line) {

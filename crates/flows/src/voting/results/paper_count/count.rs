@@ -95,11 +95,8 @@ pub fn restart_count(
     let history_json = column::to_json("paper_counts.begun_anew", &history)?;
     recount::delete_unsealed_scan(ctx, poll)?;
     paper::erase_totals_from(ctx.conn, id, count.round)?;
-    count = Count {
-        round: count.round.saturating_add(1),
-        begun_anew: history_json,
-        ..new_paper_count(id)
-    };
+    let round = count.round.saturating_add(1);
+    count = Count { round, begun_anew: history_json, ..new_paper_count(id) };
     paper::save_count(ctx.conn, &count, true)?;
 
     let details = [("round", count.round.into())];
@@ -294,13 +291,9 @@ fn find_impossible_totals(questions: &[QuestionTotals], areas: &[u64]) -> Vec<Pa
         let subtotals =
             [("valid", totals.valid), ("blank", totals.blank), ("invalid", totals.invalid)];
         fields.extend(subtotals.map(|(field, total)| (question, field.to_owned(), total)));
-        fields.extend(
-            totals
-                .options
-                .iter()
-                .enumerate()
-                .map(|(index, total)| (question, format!("options[{index}]"), *total)),
-        );
+        for (index, total) in totals.options.iter().enumerate() {
+            fields.push((question, format!("options[{index}]"), *total));
+        }
     }
 
     let impossible_totals =
@@ -449,15 +442,10 @@ fn check_proxy_authority(
                 "{people} proxy ballots ({area} m²) are not authorised for this item and must be counted as blank"
             ),
         ];
-        let fits = totals
-            .blank
-            .plus(totals.invalid)
-            .is_some_and(|blank_or_invalid| min.within(blank_or_invalid));
-        (!fits).then(|| InvalidField {
-            pointer: format!("/questions/{index}/blank"),
-            code: "unauthorised",
-            messages,
-        })
+        let blank_or_invalid = totals.blank.plus(totals.invalid);
+        let fits = blank_or_invalid.is_some_and(|weight| min.within(weight));
+        let pointer = format!("/questions/{index}/blank");
+        (!fits).then_some(InvalidField { pointer, code: "unauthorised", messages })
     };
     min_blank_weights.zip(questions).enumerate().filter_map(fault).collect()
 }

@@ -58,11 +58,9 @@ pub(crate) fn begin(ctx: &mut Context<'_>, poll: &Poll) -> Result<Count> {
     // An abandoned recount may have used later rounds than the first count.
     let last_round = paper::find_last_round(ctx.conn, id)?.unwrap_or(first_count.round);
 
-    let recount = Count {
-        round: last_round.saturating_add(1),
-        begun_anew: first_count.begun_anew.clone(),
-        ..new_paper_count(id)
-    };
+    let round = last_round.saturating_add(1);
+    let recount =
+        Count { round, begun_anew: first_count.begun_anew.clone(), ..new_paper_count(id) };
     paper::save_count(ctx.conn, &recount, true)?;
     Ok(first_count)
 }

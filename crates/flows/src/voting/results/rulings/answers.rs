@@ -30,12 +30,8 @@ pub(super) fn list_answers(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Log
     for entry in entries {
         let Some(by) = entry.account_id else { continue };
         let details: Details = column::from_json("audit_entries.details", &entry.details)?;
-        answers.push(LoggedAnswer {
-            objection: details.number,
-            is_rejection: details.decision == ObjectionDecision::Rejected,
-            by,
-            at: entry.at,
-        });
+        let is_rejection = details.decision == ObjectionDecision::Rejected;
+        answers.push(LoggedAnswer { objection: details.number, is_rejection, by, at: entry.at });
     }
     Ok(answers)
 }

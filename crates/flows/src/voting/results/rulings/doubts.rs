@@ -115,12 +115,9 @@ pub(crate) fn apply_to_facts(facts: Facts, rulings: &[Ruling], upheld: &[Upheld]
             && covers_doubts(ruling, &facts, upheld)
     });
 
-    Ok(Facts {
-        miscount,
-        stands: stands.map(describe_stands).transpose()?,
-        corrections: rulings.iter().filter(|ruling| ruling.correction.is_some()).count(),
-        ..facts
-    })
+    let stands = stands.map(describe_stands).transpose()?;
+    let corrections = rulings.iter().filter(|ruling| ruling.correction.is_some()).count();
+    Ok(Facts { miscount, stands, corrections, ..facts })
 }
 
 fn covers_doubts(ruling: &Ruling, facts: &Facts, upheld: &[Upheld]) -> bool {

@@ -196,10 +196,9 @@ impl Panel {
         requirement: Requirement,
     ) -> Vec<String> {
         let people = self.members.iter().map(|member| &member.person);
-        people
-            .filter(|person| self.pair(proposer, person.account(), requirement).is_ok())
-            .map(|person| person.name().to_owned())
-            .collect()
+        let eligible =
+            people.filter(|person| self.pair(proposer, person.account(), requirement).is_ok());
+        eligible.map(|person| person.name().to_owned()).collect()
     }
 
     /// Lists the accounts of which one has to take part in the ruling.

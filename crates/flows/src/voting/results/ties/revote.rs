@@ -95,10 +95,8 @@ pub fn create_revote(
 ) -> Result<Poll> {
     check_result_published(tied_poll)?;
     let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;
-    let tie = counting::certified_result(ctx, &tied_poll.row.id)?
-        .result
-        .find_seat_tie()
-        .ok_or(Refusal::NoTie)?;
+    let certified = counting::certified_result(ctx, &tied_poll.row.id)?;
+    let tie = certified.result.find_seat_tie().ok_or(Refusal::NoTie)?;
     if is_outdated_revote(ctx, tied_poll)? {
         return Err(Refusal::NoTie.into());
     }
