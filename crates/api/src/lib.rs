@@ -171,15 +171,14 @@ async fn fallback(request: HttpRequest, service: web::Data<Service>) -> HttpResp
 /// adjustable. The route that lists the test outbox is added only if, in addition, messages are
 /// kept in memory.
 fn mount(config: &mut web::ServiceConfig, service: &Service) {
+    let query_config = web::QueryConfig::default()
+        .error_handler(|fault, request| query_problem(request, &fault, &QUERY_PARAMETERS).into());
+    let path_config = web::PathConfig::default()
+        .error_handler(|_, request| Problem::new(request, Code::NotFound).into());
     config
         .app_data(PayloadConfig::new(DEFAULT_MAX_BYTES))
-        .app_data(web::QueryConfig::default().error_handler(|fault, request| {
-            query_problem(request, &fault, &QUERY_PARAMETERS).into()
-        }))
-        .app_data(
-            web::PathConfig::default()
-                .error_handler(|_, request| Problem::new(request, Code::NotFound).into()),
-        );
+        .app_data(query_config)
+        .app_data(path_config);
 
     let mut router = build_router();
     problem_types::routes(&mut router);

@@ -122,10 +122,8 @@ fn show_account(call: StaffCall<Caller>) -> PendingAnswer {
 
 fn profile_reply(profile: me::Profile, version: i64) -> Result<Reply> {
     let me::Profile { name, phone } = profile;
-    Ok(reply::with_version(
-        reply::json(200, &Profile { name, phone, code: None, new_phone_code: None })?,
-        version,
-    ))
+    let view = Profile { name, phone, code: None, new_phone_code: None };
+    Ok(reply::with_version(reply::json(200, &view)?, version))
 }
 
 /// Get the caller's name and phone number.

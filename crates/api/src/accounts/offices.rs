@@ -119,17 +119,10 @@ fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> Pendin
 fn create_office(call: StaffCall<Caller>, body: Body<NewOffice>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         let NewOffice { kind, name, district, address } = body.read()?;
-        let office = offices::create(
-            ctx,
-            caller,
-            fields::parse_enum("kind", &kind)?,
-            OfficeInput { name, district, address },
-        )?;
-        Ok(reply::with_header(
-            office_reply(201, &office)?,
-            "Location",
-            format!("/api/v1/offices/{}", office.id),
-        ))
+        let kind = fields::parse_enum("kind", &kind)?;
+        let office = offices::create(ctx, caller, kind, OfficeInput { name, district, address })?;
+        let location = format!("/api/v1/offices/{}", office.id);
+        Ok(reply::with_header(office_reply(201, &office)?, "Location", location))
     })
 }
 
@@ -196,10 +189,8 @@ async fn create_office_reset_link(
     let service = call.shared_service();
     let account = path.account.clone();
     let link = call.write_reply(NO_BODY, move |ctx, access| {
-        reply::json(
-            201,
-            &Link::new(&service, invite::create_office_reset(ctx, access, &path.account)?),
-        )
+        let reset = invite::create_office_reset(ctx, access, &path.account)?;
+        reply::json(201, &Link::new(&service, reset))
     });
     staff_sms::send_reset_link(&call, link.await?, account).await
 }

@@ -96,11 +96,8 @@ async fn send_own_code(call: StaffCall<Caller>, body: Body<OwnCodeRequest>) -> A
     let recipient = call
         .query_value(move |ctx, caller| {
             let OwnCodeRequest { phone } = body.read()?;
-            Ok(second_factor::find_own_recipient(
-                ctx,
-                caller,
-                phone.as_deref().map(String::as_str),
-            )?)
+            let phone = phone.as_deref().map(String::as_str);
+            Ok(second_factor::find_own_recipient(ctx, caller, phone)?)
         })
         .await?;
 

@@ -127,12 +127,8 @@ async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer 
     let (attempt, is_valid) = try_password(&call, login, password).await?;
     let recipient = call
         .write_anonymous_value(move |ctx| {
-            Ok(second_factor::find_sign_in_recipient(
-                ctx,
-                &attempt,
-                is_valid,
-                phone.as_deref().map(String::as_str),
-            )?)
+            let phone = phone.as_deref().map(String::as_str);
+            Ok(second_factor::find_sign_in_recipient(ctx, &attempt, is_valid, phone)?)
         })
         .await?;
 

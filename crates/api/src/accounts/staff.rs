@@ -161,14 +161,9 @@ fn assign_buildings(
     call.write(body.raw_bytes(), move |ctx, access| {
         let row = staff::find_membership(ctx, access, &path.account, path.role()?)?;
         let version = version?;
-        let row = staff::assign_buildings(
-            ctx,
-            access,
-            &row.account_id,
-            row.role,
-            version,
-            &body.read()?.buildings,
-        )?;
+        let buildings = body.read()?.buildings;
+        let row =
+            staff::assign_buildings(ctx, access, &row.account_id, row.role, version, &buildings)?;
         Ok(reply::with_version(reply::json(200, &role_view(&row)?)?, row.version))
     })
 }

@@ -156,11 +156,8 @@ fn take_text_down(call: StaffCall, body: Body<NewTakeDown>) -> PendingAnswer {
         let part = number.map_or(0, i64::from);
         let scope = scope.unwrap_or(Scope::Text);
 
-        let annexes = take_downs::take_down(
-            ctx,
-            access,
-            &Request { subject, id, part, scope, ground, reason },
-        )?;
+        let request = Request { subject, id, part, scope, ground, reason };
+        let annexes = take_downs::take_down(ctx, access, &request)?;
 
         let still_named = files::list_still_referenced(ctx, access.community(), annexes)?;
         reply::json(200, &TakeDownDone { still_named: convert_all(&still_named) })
@@ -230,10 +227,8 @@ async fn read_taken_down_text(call: StaffCall, path: PathParams<TakeDownPath>) -
 
         let mut readers = Vec::new();
         for (account, at) in readings {
-            readers.push(TakenDownReader {
-                name: copies::load_name(ctx, &account)?,
-                at: to_rfc3339(at),
-            });
+            let name = copies::load_name(ctx, &account)?;
+            readers.push(TakenDownReader { name, at: to_rfc3339(at) });
         }
 
         let taken_by = row

@@ -68,14 +68,11 @@ pub(super) fn invalid_param(name: &str, code: &'static str, message: Text<String
 /// Builds an error that lists the allowed values.
 fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -> HandlerError {
     let allowed: Vec<&str> = allowed.collect();
-    invalid_param(
-        name,
-        "unknown",
-        [
-            format!("{name} 只能是：{}", allowed.join("、")),
-            format!("{name} must be one of: {}", allowed.join(", ")),
-        ],
-    )
+    let messages = [
+        format!("{name} 只能是：{}", allowed.join("、")),
+        format!("{name} must be one of: {}", allowed.join(", ")),
+    ];
+    invalid_param(name, "unknown", messages)
 }
 
 impl<R: ListRow> ListQuery<R> {
@@ -159,14 +156,11 @@ impl<R: ListRow> ListQuery<R> {
         if has_fingerprint != fingerprint.is_some()
             || (has_fingerprint && parts.next().as_deref() != fingerprint)
         {
-            let chinese_text = "这个 cursor 属于另一种筛选或排序，请从第一页开始";
-            let english_text =
-                "The cursor belongs to another filter or order. Begin with the first page";
-            return Err(invalid_param(
-                "cursor",
-                "of_another_list",
-                [chinese_text, english_text].map(str::to_owned),
-            ));
+            let messages = [
+                "这个 cursor 属于另一种筛选或排序，请从第一页开始",
+                "The cursor belongs to another filter or order. Begin with the first page",
+            ];
+            return Err(invalid_param("cursor", "of_another_list", messages.map(str::to_owned)));
         }
 
         let text = if has_fingerprint { parts.next() } else { None };

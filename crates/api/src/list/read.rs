@@ -85,11 +85,8 @@ struct RowScanner<'c, R: 'static, P> {
 
 impl<R: ListRow, P> RowScanner<'_, R, P> {
     fn matches(&mut self, ctx: &Context<'_>, row: &R) -> Result<bool, Error> {
-        if self
-            .selection
-            .states
-            .as_ref()
-            .is_some_and(|states| !states.iter().any(|state| row.is_in_state(state)))
+        if let Some(states) = &self.selection.states
+            && !states.iter().any(|state| row.is_in_state(state))
         {
             return Ok(false);
         }
@@ -317,11 +314,10 @@ impl<R: ListRow> ListReader<R> {
             let count = rows.len();
             if let Some((text, key)) = after {
                 let after = (text, key.to_vec());
-                rows.drain(
-                    ..rows.partition_point(|(position, _)| {
-                        compare_positions(selection.order, position, &after) != Ordering::Greater
-                    }),
-                );
+                let start = rows.partition_point(|(position, _)| {
+                    compare_positions(selection.order, position, &after) != Ordering::Greater
+                });
+                rows.drain(..start);
             }
             rows.truncate(limit);
             (rows, count)

@@ -208,13 +208,8 @@ async fn request_owner_code(
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerCodeRequest { unit, name } = body.read()?;
-        let sent = pass::send_code(
-            ctx,
-            &path.community,
-            &ClaimedIdentity { unit: unit.into(), name },
-            None,
-            &cookie.value,
-        )?;
+        let identity = ClaimedIdentity { unit: unit.into(), name };
+        let sent = pass::send_code(ctx, &path.community, &identity, None, &cookie.value)?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::new(sent, sms_unavailable))?))
     })
     .await
@@ -237,13 +232,8 @@ async fn request_owner_code_again(
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerResendRequest { unit, name, challenge } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
-        let sent = pass::send_code(
-            ctx,
-            &path.community,
-            &identity,
-            Some(challenge.as_str()),
-            &cookie.value,
-        )?;
+        let challenge = Some(challenge.as_str());
+        let sent = pass::send_code(ctx, &path.community, &identity, challenge, &cookie.value)?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::new(sent, sms_unavailable))?))
     })
     .await

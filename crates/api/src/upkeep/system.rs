@@ -101,10 +101,9 @@ async fn show_checks(call: StaffCall<Caller>, query: QueryParams<ChecksQuery>) -
     let findings = findings.into_iter().map(SystemFinding::from).collect();
     let version = call.service().version().to_owned();
     let administration = checks::describe_administration().map(String::from).into();
-    call.to_response(reply::json(
-        200,
-        &SystemReport { checked_at: to_rfc3339(checked_at), findings, version, administration },
-    ))
+    let checked_at = to_rfc3339(checked_at);
+    let report = SystemReport { checked_at, findings, version, administration };
+    call.to_response(reply::json(200, &report))
 }
 
 /// Send a test message to a phone.

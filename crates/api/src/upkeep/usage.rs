@@ -225,14 +225,9 @@ fn list_community_usage(
                     return Ok(Vec::new());
                 }
 
-                let communities = usage::list_community_usage(
-                    ctx,
-                    caller,
-                    month,
-                    reader.search_text(),
-                    &after,
-                    limit,
-                )?;
+                let search_text = reader.search_text();
+                let communities =
+                    usage::list_community_usage(ctx, caller, month, search_text, &after, limit)?;
                 let to_row = |community: CommunityUsage| UsageRow {
                     month,
                     sent_in_month: community.sent_in_month,
@@ -262,13 +257,8 @@ fn list_community_usage(
 fn set_limit(call: StaffCall<Caller>, body: Body<LimitInput>) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, caller| {
         let LimitInput { limit, community, amount } = body.read()?;
-        usage::set_limit(
-            ctx,
-            caller,
-            community.as_ref(),
-            fields::parse_enum("limit", &limit)?,
-            amount,
-        )?;
+        let limit = fields::parse_enum("limit", &limit)?;
+        usage::set_limit(ctx, caller, community.as_ref(), limit, amount)?;
         Ok(reply::no_content())
     })
 }

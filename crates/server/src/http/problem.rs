@@ -513,10 +513,8 @@ pub(crate) fn add_security_headers(headers: &mut HeaderMap, is_https: bool) {
         }
     };
 
-    set_header(
-        "content-security-policy",
-        "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
-    );
+    let policy = "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+    set_header("content-security-policy", policy);
     set_header("x-content-type-options", "nosniff");
     set_header("referrer-policy", "no-referrer");
     set_header("cross-origin-opener-policy", "same-origin");

@@ -96,10 +96,8 @@ pub fn file(media: &str, name: &str, bytes: &[u8]) -> HttpResponse {
     response.content_type(media);
     response
         .insert_header((header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")));
-    response.insert_header((
-        header::CONTENT_SECURITY_POLICY,
-        "sandbox; default-src 'none'; frame-ancestors 'none'",
-    ));
+    let policy = "sandbox; default-src 'none'; frame-ancestors 'none'";
+    response.insert_header((header::CONTENT_SECURITY_POLICY, policy));
     response.body(bytes.to_vec())
 }
 

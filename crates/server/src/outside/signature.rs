@@ -79,10 +79,8 @@ impl SignatureKeys {
         body: &[u8],
     ) -> Option<(&str, String)> {
         let key = self.keys.get(&self.current_key_id)?;
-        Some((
-            &self.current_key_id,
-            hex::encode(hmac::sign(key, &signing_input(subject, seconds, body))),
-        ))
+        let signature = hmac::sign(key, &signing_input(subject, seconds, body));
+        Some((&self.current_key_id, hex::encode(signature)))
     }
 
     /// Whether the signature is valid and its timestamp is close to `now`. Both times are in

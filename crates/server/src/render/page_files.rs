@@ -108,11 +108,8 @@ fn read_page(source: BuiltPages, name: &str, version: &str) -> Option<Bytes> {
     if !VERSIONED_PAGES.contains(&name) {
         return Some(built);
     }
-    Some(
-        String::from_utf8_lossy(&built)
-            .replacen(VERSION_MARKER, &format!("{VERSION_MARKER} {version}"), 1)
-            .into(),
-    )
+    let marked_version = format!("{VERSION_MARKER} {version}");
+    Some(String::from_utf8_lossy(&built).replacen(VERSION_MARKER, &marked_version, 1).into())
 }
 
 fn add_footer(page: &[u8], footer: &str) -> Option<Bytes> {

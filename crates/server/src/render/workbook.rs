@@ -127,10 +127,8 @@ pub fn build_table_xlsx(
     }
 
     for (column, max_width) in (0_u16..).zip(widths) {
-        sheet.set_column_width(
-            column,
-            max_width.saturating_add(2).clamp(COLUMN_WIDTH_RANGE.0, COLUMN_WIDTH_RANGE.1),
-        )?;
+        let width = max_width.saturating_add(2).clamp(COLUMN_WIDTH_RANGE.0, COLUMN_WIDTH_RANGE.1);
+        sheet.set_column_width(column, width)?;
     }
     sheet.set_freeze_panes(1, 0)?;
     workbook.save_to_buffer()

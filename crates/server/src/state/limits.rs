@@ -143,16 +143,14 @@ pub struct Limits {
 
 impl Limits {
     pub fn new(rates: Rates, uptime: &Uptime) -> Self {
+        let test_quota = Quota::per_hour(to_non_zero(TEST_MESSAGES_PER_HOUR));
         Self {
             address: KeyedLimiter::new(rates.address, uptime),
             attempts: KeyedLimiter::new(rates.attempts, uptime),
             account: KeyedLimiter::new(rates.account, uptime),
             uploads: KeyedLimiter::with_daily_limit(UPLOAD_KIB_PER_DAY, uptime),
             submissions: KeyedLimiter::with_daily_limit(SUBMISSIONS_PER_DAY, uptime),
-            test_messages: KeyedLimiter::with_quota(
-                Quota::per_hour(to_non_zero(TEST_MESSAGES_PER_HOUR)),
-                uptime,
-            ),
+            test_messages: KeyedLimiter::with_quota(test_quota, uptime),
             voting_writes: KeyedLimiter::new(VOTING_WRITES_PER_MINUTE, uptime),
         }
     }
@@ -170,10 +168,8 @@ impl Limits {
 
     /// Counts a visitor's upload against the quota. Returns whether the file may be stored.
     pub(crate) fn allow_upload(&self, address: IpAddr, bytes: usize) -> bool {
-        self.uploads.try_acquire_many(
-            &client_network(address),
-            u32::try_from(bytes.div_ceil(1024)).unwrap_or(u32::MAX),
-        )
+        let kib = u32::try_from(bytes.div_ceil(1024)).unwrap_or(u32::MAX);
+        self.uploads.try_acquire_many(&client_network(address), kib)
     }
 
     /// Counts a submission. Returns whether the IP address is within the daily limit for this kind.

@@ -203,11 +203,8 @@ fn post_entry(call: StaffCall, body: Body<NewBoardEntry, MAX_ENTRY_BYTES>) -> Pe
     call.write(body.raw_bytes(), move |ctx, access| {
         let entry = board::post_staff_entry(ctx, access, body.read()?.parse()?)?;
         let location = format!("/api/v1/communities/{}/board/{}", access.community(), entry.row.id);
-        Ok(reply::with_header(
-            reply::json(201, &BoardEntry::new(ctx, entry)?)?,
-            "Location",
-            location,
-        ))
+        let view = BoardEntry::new(ctx, entry)?;
+        Ok(reply::with_header(reply::json(201, &view)?, "Location", location))
     })
 }
 
@@ -233,15 +230,14 @@ fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> Pe
 #[responds(200, "Default values for a new entry", BoardDefaults)]
 fn show_board_defaults(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let works = approved_costs::list_approved_costs(ctx, access.community())?.into_iter().map(
-            |(poll, poll_title, cost)| ApprovedProject {
-                poll: poll.into(),
-                poll_title,
-                item: cost.item,
-                name: cost.name,
-                voted_sum: cost.amount,
-            },
-        );
+        let costs = approved_costs::list_approved_costs(ctx, access.community())?;
+        let works = costs.into_iter().map(|(poll, poll_title, cost)| ApprovedProject {
+            poll: poll.into(),
+            poll_title,
+            item: cost.item,
+            name: cost.name,
+            voted_sum: cost.amount,
+        });
         let works = works.collect();
 
         let mut relayed = Vec::new();

@@ -242,19 +242,13 @@ fn list_final_shares(
         let VotersFilter { limit, after_number, unit } = query.parse()?;
         let community = communities::load_public(ctx, &path.community)?;
         let figures = board::load_entry(ctx, &community.id, &path.entry)?.figures()?;
-        let (_, table) = board::load_shares(
-            ctx,
-            &figures.and_then(|figures| figures.settlement).ok_or(Error::NotFound)?,
-        )?;
+        let settlement = figures.and_then(|figures| figures.settlement).ok_or(Error::NotFound)?;
+        let (_, table) = board::load_shares(ctx, &settlement)?;
 
         let unit =
             unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
-        let view = Shares::new(
-            &table,
-            unit.as_ref(),
-            usize::try_from(after_number).unwrap_or(usize::MAX),
-            limit,
-        );
+        let after = usize::try_from(after_number).unwrap_or(usize::MAX);
+        let view = Shares::new(&table, unit.as_ref(), after, limit);
         Ok(reply::without_indexing(reply::json(200, &view)?))
     })
 }

@@ -51,13 +51,8 @@ impl BoardQuery {
             id: &tie_breaker,
         };
 
-        let items = feed::list_feed_page(
-            ctx,
-            community,
-            kind,
-            before,
-            usize::try_from(limit).unwrap_or(0),
-        )?;
+        let max_items = usize::try_from(limit).unwrap_or(0);
+        let items = feed::list_feed_page(ctx, community, kind, before, max_items)?;
         Ok(Page::new(
             items,
             limit,
@@ -150,13 +145,9 @@ impl BoardPeriod {
     pub(super) fn parse(&self) -> Result<Window, Error> {
         let parse_day = |pointer: &str, text: &str| {
             let day = text.parse::<Date>().ok().filter(|day| (1980..=2200).contains(&day.year()));
-            day.ok_or_else(|| {
-                Error::field(
-                    pointer,
-                    "not_a_day",
-                    ["请填完整的日期，如 2027-03-31", "Enter a full date, such as 2027-03-31"],
-                )
-            })
+            let messages =
+                ["请填完整的日期，如 2027-03-31", "Enter a full date, such as 2027-03-31"];
+            day.ok_or_else(|| Error::field(pointer, "not_a_day", messages))
         };
 
         Ok(Window {

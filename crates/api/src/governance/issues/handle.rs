@@ -214,12 +214,8 @@ async fn download_issue_photo(
 ) -> Answer {
     let (row, bytes) = call
         .write_value(move |ctx, access| {
-            Ok(handle::load_photo_and_log_access(
-                ctx,
-                access,
-                parse_number(&path.issue)?,
-                &path.picture,
-            )?)
+            let number = parse_number(&path.issue)?;
+            Ok(handle::load_photo_and_log_access(ctx, access, number, &path.picture)?)
         })
         .await?;
     Ok(reply::file(row.media.as_str(), &row.id, &bytes))
@@ -286,12 +282,8 @@ fn link_issue(
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
 
         let NewIssueLink { kind, id } = body.read()?;
-        let row = links::add_link(
-            ctx,
-            staff,
-            row,
-            Link { kind: fields::parse_enum("kind", &kind)?, id },
-        )?;
+        let link = Link { kind: fields::parse_enum("kind", &kind)?, id };
+        let row = links::add_link(ctx, staff, row, link)?;
         respond_with_issue(ctx, &access, row)
     })
 }

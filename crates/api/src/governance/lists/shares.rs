@@ -126,14 +126,8 @@ fn save_list_shares(
     call.write(body.raw_bytes(), move |ctx, access| {
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
         let NewListShares { amount, payers } = body.read()?;
-        let view = PublicListShares::from(shares::save_shares(
-            ctx,
-            access,
-            &list,
-            amount,
-            convert_all(payers),
-        )?);
-        reply::json(200, &view)
+        let saved = shares::save_shares(ctx, access, &list, amount, convert_all(payers))?;
+        reply::json(200, &PublicListShares::from(saved))
     })
 }
 

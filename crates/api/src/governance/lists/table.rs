@@ -65,10 +65,8 @@ async fn load_table_and_log_access(
 ) -> Result<(FinalTable, String), Problem> {
     let table_future = call.write_value(move |ctx, access| {
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
-        Ok((
-            table::load_and_log_access(ctx, access, &list)?,
-            list.figures.digest.map_or_default(|digest| digest.to_string()),
-        ))
+        let final_table = table::load_and_log_access(ctx, access, &list)?;
+        Ok((final_table, list.figures.digest.map_or_default(|digest| digest.to_string())))
     });
     table_future.await
 }

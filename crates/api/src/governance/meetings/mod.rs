@@ -173,12 +173,8 @@ fn show_meeting_attendance(call: StaffCall) -> PendingAnswer {
 
         let has_ended =
             stored_term.map(|stored_term| stored_term.term.has_ended(law_and_date.today));
-        let attendance = MeetingAttendance::new(
-            &law_and_date,
-            has_ended,
-            absences.unwrap_or_default(),
-            first_meeting,
-        );
+        let absences = absences.unwrap_or_default();
+        let attendance = MeetingAttendance::new(&law_and_date, has_ended, absences, first_meeting);
         reply::json(200, &attendance)
     })
 }

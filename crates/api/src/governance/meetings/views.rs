@@ -229,20 +229,13 @@ impl MeetingAttendance {
 }
 
 fn list_deadlines(law: &Law, meeting: &Meeting) -> Vec<MeetingDeadline> {
-    let events = meeting
-        .plan
-        .demanded_on
-        .map(|day| (Event::MembersAsked, day))
-        .into_iter()
-        .chain([(Event::Meeting, meeting.day)]);
+    let demand = meeting.plan.demanded_on.map(|day| (Event::MembersAsked, day));
+    let events = demand.into_iter().chain([(Event::Meeting, meeting.day)]);
     let rows = events
         .flat_map(|(event, day)| law.duties_of(event).map(move |(duty, row)| (duty, row, day)));
     rows.filter_map(|(duty, row, day)| {
-        Some(MeetingDeadline {
-            duty,
-            due: law.due(duty, day)?.to_string(),
-            law: Citation::new(row),
-        })
+        let due = law.due(duty, day)?.to_string();
+        Some(MeetingDeadline { duty, due, law: Citation::new(row) })
     })
     .collect()
 }

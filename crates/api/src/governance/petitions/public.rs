@@ -274,14 +274,9 @@ async fn open_petition(
             OpeningProof::Code { challenge: &challenge, code: &code }
         };
 
-        match opening::open_petition(
-            ctx,
-            &path.community,
-            &owner.into(),
-            submitter,
-            proof,
-            &new_petition,
-        )? {
+        let owner = owner.into();
+        match opening::open_petition(ctx, &path.community, &owner, submitter, proof, &new_petition)?
+        {
             Ok((petition, initiator)) => {
                 let (secret, until) = initiator.write_long_lived_pass(ctx, &path.community)?;
                 let pass = PetitionPass::new(secret, until);

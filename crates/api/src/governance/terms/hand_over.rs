@@ -58,12 +58,8 @@ fn print_hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer
     call.query(move |ctx, access| {
         let stored_term = committee::load_term(ctx, access.community(), &path.term)?;
         let parties = terms::load_hand_over_parties(ctx, &stored_term)?;
-        let frame = Frame::for_community(
-            &service,
-            &communities::get(ctx, access)?,
-            Convener::OwnersCommittee,
-            ctx.now,
-        );
+        let community = communities::get(ctx, access)?;
+        let frame = Frame::for_community(&service, &community, Convener::OwnersCommittee, ctx.now);
         Ok(reply::page(&render_hand_over(&frame, &parties).to_html()))
     })
 }

@@ -195,10 +195,8 @@ fn respond_with_term(
     stored_term: &StoredTerm,
 ) -> Result<Reply> {
     let status = if submission == Submission::Waiting { 202 } else { status };
-    Ok(reply::with_version(
-        reply::json(status, &Term::load(ctx, access, stored_term, true)?)?,
-        stored_term.version,
-    ))
+    let view = Term::load(ctx, access, stored_term, true)?;
+    Ok(reply::with_version(reply::json(status, &view)?, stored_term.version))
 }
 
 pub(crate) fn routes(router: &mut Router) {
@@ -227,19 +225,11 @@ fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 
         let current_number =
             committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
+        let before = parse_cursor_key(&before, i64::MAX)?;
         let mut views = Vec::new();
-        for stored_term in committee::list_terms(
-            ctx,
-            access.community(),
-            parse_cursor_key(&before, i64::MAX)?,
-            limit,
-        )? {
-            views.push(Term::load(
-                ctx,
-                access,
-                &stored_term,
-                current_number == Some(stored_term.number),
-            )?);
+        for stored_term in committee::list_terms(ctx, access.community(), before, limit)? {
+            let is_current = current_number == Some(stored_term.number);
+            views.push(Term::load(ctx, access, &stored_term, is_current)?);
         }
         reply::json(200, &Page::new(views, limit, |term| [term.number().to_string()], |term| term))
     })
@@ -295,12 +285,8 @@ fn update_term(
         let TermUpdate { starts_on, ends_on, director, deputies } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
-        let submission = terms::update_term(
-            ctx,
-            access,
-            &mut stored_term,
-            Settings { starts_on, ends_on, director, deputies },
-        )?;
+        let settings = Settings { starts_on, ends_on, director, deputies };
+        let submission = terms::update_term(ctx, access, &mut stored_term, settings)?;
         respond_with_term(ctx, access, 200, submission, &stored_term)
     })
 }
@@ -414,12 +400,9 @@ fn invite_member(
     let service = call.shared_service();
     call.write(body.raw_bytes(), move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
-        let invitation = committee::invite_member(
-            ctx,
-            access,
-            &mut stored_term,
-            body.read()?.member.as_deref(),
-        )?;
+        let member = body.read()?.member;
+        let invitation =
+            committee::invite_member(ctx, access, &mut stored_term, member.as_deref())?;
         let link = service.invitation_link(&invitation.secret).to_string();
         reply::json(201, &TermInvitation { link, expires_at: to_rfc3339(invitation.expires_at) })
     })

@@ -115,12 +115,8 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
             let changes = term.events().iter().rev().filter_map(|event| {
                 let name = term.find_member(&event.member)?.name.clone();
                 let notice = event.notice.clone()?;
-                Some(PublicChange {
-                    day: event.day.to_string(),
-                    name,
-                    left: event.kind.is_departure(),
-                    notice,
-                })
+                let left = event.kind.is_departure();
+                Some(PublicChange { day: event.day.to_string(), name, left, notice })
             });
 
             PublicTerm {

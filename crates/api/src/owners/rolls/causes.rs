@@ -263,12 +263,8 @@ impl NewCauseDecision {
         }
 
         let to_action = |action: RowAction| {
-            parse_action(
-                &action.action,
-                action.column.as_deref(),
-                action.text,
-                action.code.as_deref(),
-            )
+            let column = action.column.as_deref();
+            parse_action(&action.action, column, action.text, action.code.as_deref())
         };
         let selected_rows = self.rows.map(|rows| {
             rows.iter().map(|row| RowPosition { table: row.table, line: row.line }).collect()

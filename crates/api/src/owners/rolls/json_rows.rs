@@ -123,10 +123,8 @@ fn read_rows(body: &[u8]) -> Result<(upload::File, Option<ReplaceOptions>)> {
         return Err(HandlerError::malformed("/take", expected));
     }
     if rows.is_empty() {
-        return Err(HandlerError::malformed(
-            "/rows",
-            ["至少要有一行", "Expected at least one row"],
-        ));
+        let expected = ["至少要有一行", "Expected at least one row"];
+        return Err(HandlerError::malformed("/rows", expected));
     }
 
     // The importer would complete a blank address from the row above, as it does for merged cells.

@@ -77,15 +77,11 @@ fn list_voters(
         |voter| RollVoter::from(voter.masked),
         move |ctx, access, list| {
             let voters = VoterPager::load(ctx, access, &path.version, list.is_name_search())?;
-            list.read_with_total(
-                ctx,
-                access,
-                i64::try_from(voters.count()).ok(),
-                |_, _, [after], limit| {
-                    let after: u32 = parse_cursor_key(&after, 0)?;
-                    Ok(voters.page(after, usize::try_from(limit).unwrap_or_default()))
-                },
-            )
+            let total = i64::try_from(voters.count()).ok();
+            list.read_with_total(ctx, access, total, |_, _, [after], limit| {
+                let after: u32 = parse_cursor_key(&after, 0)?;
+                Ok(voters.page(after, usize::try_from(limit).unwrap_or_default()))
+            })
         },
     )
 }

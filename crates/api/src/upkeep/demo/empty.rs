@@ -27,11 +27,9 @@ const POLLING_INTERVAL: Duration = Duration::from_millis(50);
 pub(crate) fn routes(router: &mut Router, shortcut: Arc<dyn Shortcut>) {
     router.add_undocumented(Method::GET, "/", redirect_to_reference);
     router.add_undocumented(Method::GET, "/api/demo/codes/{phone}", wait_for_code);
-    router.add_undocumented(
-        Method::POST,
-        "/api/demo/skip",
-        move |call: Call, body: Body<SkipRequest>| skip(call, body, shortcut.clone()),
-    );
+    let skip_handler =
+        move |call: Call, body: Body<SkipRequest>| skip(call, body, shortcut.clone());
+    router.add_undocumented(Method::POST, "/api/demo/skip", skip_handler);
 }
 
 /// Redirects to the API reference, because the front page offers a tour that this demo does not

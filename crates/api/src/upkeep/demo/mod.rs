@@ -59,18 +59,14 @@ pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
     });
 
     let shared_tour = tour.clone();
-    router.add_undocumented(
-        Method::GET,
-        "/api/demo/slips/{serial}",
-        move |call: Call, path: PathParams<SlipPath>| get_slip_status(call, path, &shared_tour),
-    );
+    let slip_handler =
+        move |call: Call, path: PathParams<SlipPath>| get_slip_status(call, path, &shared_tour);
+    router.add_undocumented(Method::GET, "/api/demo/slips/{serial}", slip_handler);
 
     let shared_tour = tour.clone();
-    router.add_undocumented(
-        Method::POST,
-        "/api/demo/owner-sessions",
-        move |call: Call, body: Body<DemoOwner>| remember_owner(call, body, &shared_tour),
-    );
+    let session_handler =
+        move |call: Call, body: Body<DemoOwner>| remember_owner(call, body, &shared_tour);
+    router.add_undocumented(Method::POST, "/api/demo/owner-sessions", session_handler);
 
     for (path, job) in [
         ("/api/demo/close", Job::Close),

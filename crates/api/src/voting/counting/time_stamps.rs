@@ -41,10 +41,8 @@ fn find_stamp(
     let Some(bytes) = time_stamps::find_poll_reply(ctx, poll, kind)? else { return Ok(None) };
     let Stamp { digest, time } =
         Stamp::parse(&bytes).or_internal("a stored time stamp that cannot be read")?;
-    Ok(Some(PollTimeStamp {
-        digest: digest.to_string(),
-        time: to_rfc3339(Timestamp::from_millis(time)),
-    }))
+    let time = to_rfc3339(Timestamp::from_millis(time));
+    Ok(Some(PollTimeStamp { digest: digest.to_string(), time }))
 }
 
 /// Get a poll's time stamps.

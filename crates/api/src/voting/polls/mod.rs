@@ -170,13 +170,8 @@ impl From<NewItem> for polls::NewItem {
                 Self::Committee { title, text, scope, seats, alternates }
             }
             NewItem::Matter { subject, title, text, amount, annexes, .. } => {
-                Self::Matter(AgendaMatter {
-                    subject,
-                    title,
-                    text,
-                    amount,
-                    annexes: convert_all(annexes),
-                })
+                let annexes = convert_all(annexes);
+                Self::Matter(AgendaMatter { subject, title, text, amount, annexes })
             }
             NewItem::Choice { subject, title, text, columns, offers, annexes, .. } => {
                 let offers = convert_all(offers);

@@ -158,11 +158,8 @@ fn preview_step(
             let request = notices::DraftRequest { kind, ..request };
             let draft = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
             let relayed_by = draft.find_mark(ctx)?;
-            companions.push(PreviewedNotice {
-                kind,
-                parts: to_notice_parts(draft.text.parts),
-                relayed_by,
-            });
+            let parts = to_notice_parts(draft.text.parts);
+            companions.push(PreviewedNotice { kind, parts, relayed_by });
         }
 
         let plan = PlanStage::list(&polls::plan_calendar(ctx, &poll)?.stages);

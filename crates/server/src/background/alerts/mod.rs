@@ -99,10 +99,8 @@ impl HealthMonitor {
 /// available while the database is down.
 fn update_gauges(service: &Service) -> Result<(), Error> {
     let (sms, restored_at) = transaction::read(service, |ctx| {
-        Ok::<_, Error>((
-            sms_health::read(ctx.conn, ctx.now)?,
-            restoration::oldest_pending_time(ctx.conn)?,
-        ))
+        let sms = sms_health::read(ctx.conn, ctx.now)?;
+        Ok::<_, Error>((sms, restoration::oldest_pending_time(ctx.conn)?))
     })?;
     service.metrics().set_health(sms.holds.len(), sms.is_failing(), restored_at.is_some());
     Ok(())

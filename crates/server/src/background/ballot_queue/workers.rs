@@ -205,10 +205,8 @@ fn verify_batch(
     let mut results = Vec::new();
     for (job, (verdict, hints)) in jobs.into_iter().zip(verdicts) {
         if hints.is_err() {
-            shared.limiter.penalize((
-                job.open_poll.poll_id().to_owned(),
-                job.incoming.credential.to_string(),
-            ));
+            let poll = job.open_poll.poll_id().to_owned();
+            shared.limiter.penalize((poll, job.incoming.credential.to_string()));
         }
         results.push((job, verdict));
     }
@@ -216,11 +214,8 @@ fn verify_batch(
 }
 
 fn verify_single(job: BallotJob) -> (BallotJob, Result<(), BallotFault>) {
-    let verdict = check_listed(
-        &job.open_poll.election,
-        &job.open_poll.area_credentials,
-        job.incoming.ballot.as_bytes(),
-    );
+    let ballot = job.incoming.ballot.as_bytes();
+    let verdict = check_listed(&job.open_poll.election, &job.open_poll.area_credentials, ballot);
     (job, verdict.map(drop))
 }
 
@@ -246,11 +241,8 @@ pub(super) fn run_poll_writer(shared: &SharedState) {
         // A frozen instance may hold locks on hundreds of logs. Waiting for each in turn would
         // delay the unaffected polls queued behind them.
         let has_waited = reservation.since.elapsed() >= shared.service.lanes().patience();
-        let skipped = write_ballots(
-            shared,
-            vec![jobs],
-            if has_waited { Locking::Skip } else { Locking::Wait },
-        );
+        let locking = if has_waited { Locking::Skip } else { Locking::Wait };
+        let skipped = write_ballots(shared, vec![jobs], locking);
         fail_jobs(skipped, || Code::Busy.into());
     }
 }

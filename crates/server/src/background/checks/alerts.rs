@@ -95,8 +95,6 @@ fn describe_failure(
 ) -> Option<Finding> {
     // A database that cannot be read is reported by other checks.
     let [zh, en] = alerts::find_failure(conn, channel, setup.now).ok()??;
-    Some(subject.explained(
-        Level::Note,
-        [&format!("上一条没有发出去：{zh}"), &format!("the last one did not go out: {en}")],
-    ))
+    let text = [format!("上一条没有发出去：{zh}"), format!("the last one did not go out: {en}")];
+    Some(subject.explained(Level::Note, text))
 }

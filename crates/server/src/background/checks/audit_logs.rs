@@ -58,14 +58,12 @@ fn describe(chain: &ChainStatus) -> Finding {
                 format!("记录完整，共 {count} 条。校验值是 {head}"),
                 format!("The log is intact. Its length is {count}, and its latest hash is {head}"),
             ]),
-        Some(cause) => subject
-            .bad(
-                [format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")],
-                REPORT_TAMPERING,
-            )
-            .worded([
+        Some(cause) => {
+            let state = [format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")];
+            subject.bad(state, REPORT_TAMPERING).worded([
                 format!("第 {count} 条以后的记录对不上（{cause}）"),
                 format!("The log is broken after entry {count} ({cause})"),
-            ]),
+            ])
+        }
     }
 }

@@ -22,18 +22,16 @@ const BACK_UP_NOW: Text = [
 pub(super) fn check(setup: &Setup<'_>) -> Finding {
     let subject = Subject(Topic::Backup, ["自动备份", "automatic backups"]);
     let Some(folder) = setup.backup_folder else {
-        return subject
-            .note(
-                [
-                    "没有设置。服务器一坏，选票就找不回来了。",
-                    "not set up: if this server fails, the votes are lost. ",
-                ],
-                [
-                    "请设置 YEPIAO_BACKUP_DIR，每晚运行 yepiao backup --rotate",
-                    "Set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
-                ],
-            )
-            .in_english("Backups are not set up. If this server fails, the votes will be lost");
+        let state = [
+            "没有设置。服务器一坏，选票就找不回来了。",
+            "not set up: if this server fails, the votes are lost. ",
+        ];
+        let advice = [
+            "请设置 YEPIAO_BACKUP_DIR，每晚运行 yepiao backup --rotate",
+            "Set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
+        ];
+        let wording = "Backups are not set up. If this server fails, the votes will be lost";
+        return subject.note(state, advice).in_english(wording);
     };
 
     let path = folder.path().display();
@@ -64,12 +62,9 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     };
 
     let Some(last) = backups.last() else {
-        return subject
-            .bad(
-                [format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")],
-                BACK_UP_NOW,
-            )
-            .in_english(format!("There are no backups in {path} yet"));
+        let state = [format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")];
+        let wording = format!("There are no backups in {path} yet");
+        return subject.bad(state, BACK_UP_NOW).in_english(wording);
     };
 
     let [local_time, time] = describe_time(last.made_at);

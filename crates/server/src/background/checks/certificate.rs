@@ -43,27 +43,23 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         ).worded([format!("只有这台电脑能打开 {url}，表决只能用纸质选票"), format!("Only this computer can open {url}, so polls use paper ballots only")]);
     };
     if !setup.may_connect {
-        return SUBJECT
-            .note(
-                ["没有检查；", "not checked; "],
-                ["加上 --online 就会连接公开网址", "add --online to connect to the public address"],
-            )
-            .worded(["这次没有检查证书", "The certificate was not checked"]);
+        let advice =
+            ["加上 --online 就会连接公开网址", "add --online to connect to the public address"];
+        let wording = ["这次没有检查证书", "The certificate was not checked"];
+        return SUBJECT.note(["没有检查；", "not checked; "], advice).worded(wording);
     }
 
     // Tests and trials may be configured with somebody else's address.
     let is_loopback =
         host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
     if !is_loopback && !setup.secrets.as_ref().is_ok_and(|keyed| !keyed.is_test) {
-        return SUBJECT
-            .note(
-                [
-                    "没有检查：没有正式的密钥时，不连接别的机器；",
-                    "not checked: no other machine is asked without secrets for production; ",
-                ],
-                ["正式使用请换成正式的密钥", "use production secrets for a real vote"],
-            )
-            .in_english("The certificate is checked only when production secrets are in use");
+        let state = [
+            "没有检查：没有正式的密钥时，不连接别的机器；",
+            "not checked: no other machine is asked without secrets for production; ",
+        ];
+        let advice = ["正式使用请换成正式的密钥", "use production secrets for a real vote"];
+        let wording = "The certificate is checked only when production secrets are in use";
+        return SUBJECT.note(state, advice).in_english(wording);
     }
 
     let roots = match load_roots(setup.https_ca_file) {
@@ -114,10 +110,8 @@ fn fetch_validity(
     roots: RootCertStore,
     now: u64,
 ) -> io::Result<RangeInclusive<u64>> {
-    let builder = ClientConfig::builder_with_details(
-        Arc::new(yepiao_store::tls_provider()),
-        Arc::new(FixedTime(now)),
-    );
+    let provider = Arc::new(yepiao_store::tls_provider());
+    let builder = ClientConfig::builder_with_details(provider, Arc::new(FixedTime(now)));
     let builder = builder.with_safe_default_protocol_versions().map_err(io::Error::other)?;
     let config = builder.with_root_certificates(roots).with_no_client_auth();
     let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
@@ -158,14 +152,10 @@ fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots
         } else {
             ["", "", ""]
         };
-        return SUBJECT
-            .good([
-                format!("可信，还有 {days} 天到期{zh}"),
-                format!("trusted, {days} days left{en}"),
-            ])
-            .in_english(format!(
-                "The certificate is trusted, and expires in {days} days{warning}"
-            ));
+        let state =
+            [format!("可信，还有 {days} 天到期{zh}"), format!("trusted, {days} days left{en}")];
+        let wording = format!("The certificate is trusted, and expires in {days} days{warning}");
+        return SUBJECT.good(state).in_english(wording);
     };
 
     let state = [

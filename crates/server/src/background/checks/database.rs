@@ -41,17 +41,13 @@ pub(super) fn check(
     let conn = &mut connection;
     let mut findings = Vec::new();
     if link.is_unencrypted() {
-        findings.push(
-            subject
-                .note(
-                    ["到数据库的连接没有加密（TLS）。", "it is reached without TLS. "],
-                    [
-                        "不是专用网络的话，请在地址里加上 sslmode=verify-full",
-                        "Unless the network is private, add sslmode=verify-full to its URL",
-                    ],
-                )
-                .in_english("The database connection is not encrypted"),
-        );
+        let state = ["到数据库的连接没有加密（TLS）。", "it is reached without TLS. "];
+        let advice = [
+            "不是专用网络的话，请在地址里加上 sslmode=verify-full",
+            "Unless the network is private, add sslmode=verify-full to its URL",
+        ];
+        let wording = "The database connection is not encrypted";
+        findings.push(subject.note(state, advice).in_english(wording));
     }
 
     // The other checks would give advice that cannot help with missing data.
@@ -110,31 +106,26 @@ fn check_schema_version(conn: &mut Connection) -> Result<Finding, Box<Finding>> 
         }
         Ok(pending) => {
             let names = pending.join(", ");
-            subject
-                .bad(
-                    ["", ""],
-                    [
-                        format!("请运行 yepiao migrate： {names}"),
-                        format!("run yepiao migrate: {names}"),
-                    ],
-                )
-                .worded([
-                    "数据库还没有更新到本程序的版本",
-                    "The database has not been upgraded to this version",
-                ])
+            let advice = [
+                format!("请运行 yepiao migrate： {names}"),
+                format!("run yepiao migrate: {names}"),
+            ];
+            subject.bad(["", ""], advice).worded([
+                "数据库还没有更新到本程序的版本",
+                "The database has not been upgraded to this version",
+            ])
         }
         Err(store::MigrationError::Store(error @ StoreError::Forbidden(_))) => {
             subject.failed(&error, StoreError::GRANT_ADVICE)
         }
-        Err(fault) if matches!(catalog::has_table(conn, "schema_migrations"), Ok(false)) => subject
-            .failed(
-                &fault,
-                [
-                    "请运行 yepiao migrate，或者从备份恢复",
-                    "run yepiao migrate, or restore a backup",
-                ],
-            )
-            .worded(["数据库里还没有业票的表", "Yepiao's tables were not found"]),
+        Err(fault) if matches!(catalog::has_table(conn, "schema_migrations"), Ok(false)) => {
+            let advice = [
+                "请运行 yepiao migrate，或者从备份恢复",
+                "run yepiao migrate, or restore a backup",
+            ];
+            let wording = ["数据库里还没有业票的表", "Yepiao's tables were not found"];
+            subject.failed(&fault, advice).worded(wording)
+        }
         Err(fault) => subject.failed(
             &fault,
             ["请使用最后更新过这个数据库的程序版本", "use the version that last migrated it"],
@@ -287,15 +278,14 @@ fn check_restoration(conn: &mut Connection) -> Finding {
         Ok((None, _)) => subject
             .good(["没有", "none"])
             .worded(["没有等待确认的恢复", "No restore is waiting to be confirmed"]),
-        Ok((Some(_), waiting)) if waiting.is_empty() => subject
-            .bad(
-                ["有，但没有表决在等：", "there, and no poll waits: "],
-                ["运行 yepiao admin resume", "run yepiao admin resume"],
-            )
-            .worded([
+        Ok((Some(_), waiting)) if waiting.is_empty() => {
+            let state = ["有，但没有表决在等：", "there, and no poll waits: "];
+            let advice = ["运行 yepiao admin resume", "run yepiao admin resume"];
+            subject.bad(state, advice).worded([
                 "数据库从备份恢复过，还没有确认",
                 "The database was restored, and the restore has not been confirmed yet",
-            ]),
+            ])
+        }
         Ok((Some(_), waiting)) => {
             let polls = waiting.join(", ");
             subject.bad(
@@ -377,10 +367,9 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     }
 
     if findings.is_empty() {
-        findings.push(subject.good(["够用", "long enough"]).worded([
-            "表决要用到的放假安排都有了",
-            "The calendar covers every year that polls need",
-        ]));
+        let wording =
+            ["表决要用到的放假安排都有了", "The calendar covers every year that polls need"];
+        findings.push(subject.good(["够用", "long enough"]).worded(wording));
     }
     findings
 }

@@ -50,11 +50,10 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
                     "To send SMS, configure a provider (YEPIAO_SMS_PROVIDER)",
                 ],
             );
+            let wording =
+                ["没有设置短信，所以不发送", "SMS is not set up, so no messages are sent"];
             return vec![
-                SUBJECT.good(["不发送", "none are sent (no --sms-url)"]).worded([
-                    "没有设置短信，所以不发送",
-                    "SMS is not set up, so no messages are sent",
-                ]),
+                SUBJECT.good(["不发送", "none are sent (no --sms-url)"]).worded(wording),
                 note,
             ];
         }
@@ -77,10 +76,8 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
     }
 
     let subject = Subject(Topic::Messages, ["短信签名", "message signature"]);
-    findings.extend(
-        signature::find_fault(sender.signature())
-            .map(|fault| subject.explained(Level::Note, fault.advice())),
-    );
+    let fault = signature::find_fault(sender.signature());
+    findings.extend(fault.map(|fault| subject.explained(Level::Note, fault.advice())));
     findings
 }
 
@@ -103,11 +100,8 @@ fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
         );
     } else {
         let advice = ["加上 --online 就会向短信公司查询", "add --online to ask the provider"];
-        findings.push(
-            ACCOUNT
-                .note(["没有检查；", "not checked; "], advice)
-                .worded(["这次没有向短信公司查询", "The account was not checked"]),
-        );
+        let wording = ["这次没有向短信公司查询", "The account was not checked"];
+        findings.push(ACCOUNT.note(["没有检查；", "not checked; "], advice).worded(wording));
     }
     findings
 }

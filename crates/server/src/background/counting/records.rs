@@ -179,10 +179,9 @@ pub fn rewrite_record(service: &Service, poll: &PollId) -> Result<bool> {
 fn build_record(service: &Service, poll: &PollId, version: Version) -> Result<RecordFiles, Error> {
     let _slot = service.caches().record_loads.wait();
     let (stage, files) = transaction::read(service, |ctx| {
-        Ok::<_, Error>((
-            counting::current_record_stage(ctx, poll, version)?,
-            counting::write_record(ctx, poll, version, create_temp_files()?)?,
-        ))
+        let stage = counting::current_record_stage(ctx, poll, version)?;
+        let files = counting::write_record(ctx, poll, version, create_temp_files()?)?;
+        Ok::<_, Error>((stage, files))
     })?;
 
     service.metrics().record_load("record");

@@ -122,10 +122,9 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
 
             let is_saved = write_step(service, |ctx| counting::save_result(ctx, poll, &opened))?;
             if is_saved {
-                service.caches().files.insert(
-                    poll,
-                    RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?,
-                );
+                let files =
+                    RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?;
+                service.caches().files.insert(poll, files);
             }
             Ok(is_saved)
         }

@@ -57,12 +57,8 @@ struct BaseDocument;
 pub fn base() -> Document {
     let mut document = BaseDocument::openapi();
     document.info.version = env!("CARGO_PKG_VERSION").to_owned();
-    document.info.license = Some(
-        utoipa::openapi::LicenseBuilder::new()
-            .name("Apache-2.0")
-            .identifier(Some("Apache-2.0"))
-            .build(),
-    );
+    let license = utoipa::openapi::LicenseBuilder::new().name("Apache-2.0");
+    document.info.license = Some(license.identifier(Some("Apache-2.0")).build());
     document.info.contact = None;
 
     // Each installation has its own address, so the URL is relative to the document's.

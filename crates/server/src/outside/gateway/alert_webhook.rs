@@ -36,10 +36,8 @@ impl AlertWebhook {
             return Err(message.map(String::from));
         }
 
-        Ok(Self {
-            url: Zeroizing::new(url.to_owned()),
-            agent: http::build_agent(RootCerts::WebPki),
-        })
+        let agent = http::build_agent(RootCerts::WebPki);
+        Ok(Self { url: Zeroizing::new(url.to_owned()), agent })
     }
 
     /// Posts a text, truncated to a length that all chat services accept. Blocks for at most ten

@@ -77,10 +77,8 @@ pub(super) fn look_up(
     let sent = match provider.list_sent(&message.phone, sent_at, service.now()) {
         Ok(sent) => sent,
         Err(error) if matches!(error.class, ErrorClass::Temporary | ErrorClass::Unknown) => {
-            return Ok(Some(SendResult {
-                outcome: SendOutcome::Unreachable { pause: TimeDelta::ZERO },
-                code: error.code,
-            }));
+            let outcome = SendOutcome::Unreachable { pause: TimeDelta::ZERO };
+            return Ok(Some(SendResult { outcome, code: error.code }));
         }
         // Retrying the lookup would not help, and a duplicate notice is better than none.
         Err(_) => return Ok(None),

@@ -62,9 +62,6 @@ pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Html {
 pub fn to_document(frame: &Frame, poll: &Poll, origin: &str) -> Document {
     let qr =
         QrLink { link: format!("{origin}/p/{}#/items", poll.row.id), caption: "扫码看全文" };
-    frame.to_document(
-        "附件目录",
-        &[annexes::STYLE],
-        render(&frame.clone().with_qr(qr), poll, origin),
-    )
+    let body = render(&frame.clone().with_qr(qr), poll, origin);
+    frame.to_document("附件目录", &[annexes::STYLE], body)
 }

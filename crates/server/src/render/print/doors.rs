@@ -225,16 +225,14 @@ pub fn render_register(
         .chunk_by(PartialEq::eq)
         .filter_map(|group| Some(format!("{} {} 户", group.first()?, group.len())));
 
+    let table_rows = rows.iter().map(|row| render_register_row(&frame.calendar, row, has_slips));
     let body = html! {
         p {
             "截至 " (format_time(&frame.calendar, now)) "，共 " (rows.len()) " 户：" (
                 totals.collect::<Vec<_>>().join("，")
             ) "。"
         }
-        (render_table(
-            &headings,
-            rows.iter().map(|row| render_register_row(&frame.calendar, row, has_slips))
-        ))
+        (render_table(&headings, table_rows))
     };
 
     let signers = ["制表人", "核对人"].map(str::to_owned);

@@ -31,10 +31,8 @@ pub fn render_hand_over(frame: &Frame, parties: &HandOverParties) -> Document {
     ));
 
     let to_row = |item| vec![Cell::text(item), Cell::text("□ 已交　□ 没有"), Cell::Empty];
-    sheet.add_table(
-        &["移交的东西", "当面核对", "数量、金额或说明（手填）"],
-        ITEMS.into_iter().map(to_row).collect(),
-    );
+    let rows = ITEMS.into_iter().map(to_row).collect();
+    sheet.add_table(&["移交的东西", "当面核对", "数量、金额或说明（手填）"], rows);
 
     sheet.add_text(match day {
         Some(day) => format!("移交方在工作台上的权限已于{}结束。", spoken(*day)),

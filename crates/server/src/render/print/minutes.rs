@@ -68,10 +68,8 @@ pub fn render_minutes(
             signature,
         ]
     };
-    sheet.add_table(
-        &["姓名", "职务", "到会", "本人签字（确认以上记录属实）"],
-        minutes.members.iter().map(to_row).collect(),
-    );
+    let rows = minutes.members.iter().map(to_row).collect();
+    sheet.add_table(&["姓名", "职务", "到会", "本人签字（确认以上记录属实）"], rows);
 
     let mut notes = vec!["只由出席会议的委员本人签字，不能由别人代签。".to_owned()];
     let agreed_in_absence = |member: &Attendee| {

@@ -203,11 +203,10 @@ impl NoticePage<'_> {
             (annex_pages)
         };
 
-        self.frame.to_document(
-            &self.title,
-            &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, poster::STYLE, &ballots::style()],
-            body,
-        )
+        let ballot_style = ballots::style();
+        let styles: [&str; 5] =
+            [PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, poster::STYLE, &ballot_style];
+        self.frame.to_document(&self.title, &styles, body)
     }
 
     /// Renders the notice with a last paragraph that is not part of its frozen text.

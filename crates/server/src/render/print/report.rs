@@ -129,13 +129,9 @@ impl Report {
         let render_sheet = |index: usize, blocks: &[Block]| {
             let body = html! { @for block in blocks { (render_block(block, &frame.calendar)) } };
             let signers = if index == 0 { self.signers.as_slice() } else { &[] };
-            frame.render(&Sheet {
-                class: "report",
-                title: self.title,
-                body,
-                signers,
-                ..Sheet::default()
-            })
+            let sheet =
+                Sheet { class: "report", title: self.title, body, signers, ..Sheet::default() };
+            frame.render(&sheet)
         };
 
         let sheets = self.blocks.split(|block| matches!(block, Block::PageBreak));
@@ -148,13 +144,8 @@ impl Report {
         let mark = if self.is_restricted { NOT_FOR_POSTING } else { "" };
         let title = format!("{}{mark}", self.title);
         let (headings, rows) = self.spreadsheet?;
-        Some(build_table_xlsx(
-            &title,
-            headings,
-            rows,
-            Language::Chinese,
-            calendar.utc_offset_minutes,
-        ))
+        let offset_minutes = calendar.utc_offset_minutes;
+        Some(build_table_xlsx(&title, headings, rows, Language::Chinese, offset_minutes))
     }
 }
 

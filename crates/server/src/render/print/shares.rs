@@ -76,11 +76,8 @@ fn render_units(units: &[&UnitShares], column: usize) -> Html {
 }
 
 pub(super) fn build_document(frame: &Frame, table: &ShareTable) -> Document {
-    frame.to_document(
-        title(table),
-        &[PAGE_NUMBER_STYLE, annexes::STYLE],
-        render_shares(frame, table),
-    )
+    let body = render_shares(frame, table);
+    frame.to_document(title(table), &[PAGE_NUMBER_STYLE, annexes::STYLE], body)
 }
 
 /// Builds a spreadsheet with one row per unit, one column per cost, and a final row of totals.

@@ -268,10 +268,9 @@ impl SlipDocument {
     /// Generates the HTML in chunks of several slips.
     pub fn into_chunks(self) -> impl Iterator<Item = io::Result<String>> + Send {
         let Self { head, slips } = self;
-        let start = render_file_start(
-            &heading(&head.community, &head.title),
-            &[STYLE, frame::STYLE].concat(),
-        ) + "<section class=\"page\">";
+        let title = heading(&head.community, &head.title);
+        let style = [STYLE, frame::STYLE].concat();
+        let start = render_file_start(&title, &style) + "<section class=\"page\">";
 
         let mut slips = slips.into_iter();
         let chunks = std::iter::from_fn(move || {

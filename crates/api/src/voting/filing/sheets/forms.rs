@@ -128,10 +128,8 @@ pub(super) fn build_pledge_form(source: &SheetContext<'_>) -> Report {
         .map_or(0, |election| election.seats.saturating_add(election.alternates));
     let line =
         |number| vec![Cell::Number(number), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Empty];
-    sheet.add_table(
-        &["序号", "姓名（正楷）", "楼栋、房号", "本人签名", "签名日期"],
-        (1..=i64::from(lines)).map(line).collect(),
-    );
+    let rows = (1..=i64::from(lines)).map(line).collect();
+    sheet.add_table(&["序号", "姓名（正楷）", "楼栋、房号", "本人签名", "签名日期"], rows);
     sheet
 }
 

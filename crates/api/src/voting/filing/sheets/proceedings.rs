@@ -176,13 +176,12 @@ pub(super) fn build_minutes_report(
     ));
 
     let mandates = mandates::list(ctx, source.access, poll, "", i64::MAX)?;
-    let [proxy, guardian, help] = [MandateKind::Proxy, MandateKind::Guardian, MandateKind::Help]
-        .map(|kind| {
-            mandates
-                .iter()
-                .filter(|mandate| mandate.row.kind == kind && mandate.row.used_at.is_some())
-                .count()
-        });
+    let count_used = |kind: MandateKind| {
+        let used = mandates.iter().filter(|mandate| mandate.row.used_at.is_some());
+        used.filter(|mandate| mandate.row.kind == kind).count()
+    };
+    let [proxy, guardian, help] =
+        [MandateKind::Proxy, MandateKind::Guardian, MandateKind::Help].map(count_used);
     if [proxy, guardian, help] != [0; 3] {
         report.add_text(format!(
             "委托代投 {proxy} 户，监护人代投 {guardian} 户，上门帮扶 {help} 户。"
@@ -470,16 +469,14 @@ pub(super) fn build_objections_report(
             );
             let [summary, answer] = [objection.summary, objection.answer]
                 .map(|text| Cell::from_option(text, Cell::Text));
+            let answered_at = objection.answered_at.filter(|_| objection.decision.is_some());
             vec![
                 Cell::Number(objection.number),
                 Cell::Time(objection.at),
                 summary,
                 decision,
                 answer,
-                Cell::from_option(
-                    objection.answered_at.filter(|_| objection.decision.is_some()),
-                    Cell::Time,
-                ),
+                Cell::from_option(answered_at, Cell::Time),
             ]
         });
 

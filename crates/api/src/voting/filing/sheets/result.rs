@@ -199,13 +199,8 @@ pub(super) fn build_summary_report(
         let sentences = item.sort_sentences();
         all_rows
             .extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
-        tables.push((
-            format!("{number}. {}", item.title),
-            (
-                columns.as_slice(),
-                build_item_rows(item, rank_answers(&result, item), label, entitled),
-            ),
-        ));
+        let ranked_rows = build_item_rows(item, rank_answers(&result, item), label, entitled);
+        tables.push((format!("{number}. {}", item.title), (columns.as_slice(), ranked_rows)));
         explanations.push(format!("{number}. {}\n{}", item.title, sentences.to_text()));
         if !sentences.comparison.is_empty() {
             appendix.push(format!("{number}. {}\n{}", item.title, sentences.comparison.join("\n")));
@@ -441,22 +436,20 @@ pub(super) fn build_members_report(
     }
     let sentences = item.sort_sentences();
     report.add_text([sentences.turnout, sentences.outcome, lot_sentence].join("\n"));
-    report.add_table(
-        &[
-            "当选",
-            "姓名",
-            "房号",
-            "年龄段",
-            "政治面貌",
-            "职业",
-            "得票人数",
-            "得票面积㎡",
-            "分工",
-            "性别",
-            "联系电话",
-        ],
-        rows,
-    );
+    let headings = &[
+        "当选",
+        "姓名",
+        "房号",
+        "年龄段",
+        "政治面貌",
+        "职业",
+        "得票人数",
+        "得票面积㎡",
+        "分工",
+        "性别",
+        "联系电话",
+    ];
+    report.add_table(headings, rows);
     if figures.edition == Edition::Public {
         report.add_notes(vec![disclosure::explain_withheld_areas(source.poll)]);
     }

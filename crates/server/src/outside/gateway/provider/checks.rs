@@ -108,10 +108,8 @@ impl ProviderGateway {
         findings: &mut Vec<SmsFinding>,
         now: Timestamp,
     ) -> Result<(), ProviderError> {
-        let signature = tolerate_missing(
-            self.api.query_signature_status(&self.signature, now),
-            Some(SignatureStatus::default()),
-        )?;
+        let status = self.api.query_signature_status(&self.signature, now);
+        let signature = tolerate_missing(status, Some(SignatureStatus::default()))?;
         findings.extend(signature.as_ref().and_then(|status| {
             if status.is_approved {
                 SmsFinding::about_carriers(&status.carrier_faults)

@@ -236,12 +236,8 @@ impl ProviderGateway {
             .variables
             .iter()
             .filter_map(|name| Some((name.as_str(), message.values.get(name)?.as_str())));
-        self.api.submit(&Submission {
-            message,
-            signature: &self.signature,
-            template_id,
-            values: values.collect(),
-        })
+        let values = values.collect();
+        self.api.submit(&Submission { message, signature: &self.signature, template_id, values })
     }
 
     /// Lists messages sent to a phone around `sent_at`. The result may include other messages too.

@@ -486,11 +486,9 @@ fn matter_table(sizes: &FontSizes) -> AnswerTable {
         }
     };
     let row = Block::new(html, sizes.row_height(sizes.plain.height("", 0)));
-    (
-        Block { html: String::new(), height: 0 },
-        Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT },
-        vec![row],
-    )
+    let instruction = Block { html: String::new(), height: 0 };
+    let head = Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT };
+    (instruction, head, vec![row])
 }
 
 /// A table for choosing one of the offers, 都不同意 or 弃权.
@@ -515,10 +513,8 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
         Block::new(html, sizes.row_height(text_height))
     });
 
-    let instruction = instruction_block(
-        "只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。",
-        sizes,
-    );
+    let text = "只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。";
+    let instruction = instruction_block(text, sizes);
     (instruction, table_head("方案", &["选"], sizes), rows.collect())
 }
 
@@ -528,11 +524,8 @@ fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTa
     let rows =
         labels.map(|(number, label)| name_row(number, &label, FAVOUR_AGAINST_ABSTAIN.len(), sizes));
 
-    (
-        instruction_block("每人只选一格。", sizes),
-        table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes),
-        rows.collect(),
-    )
+    let instruction = instruction_block("每人只选一格。", sizes);
+    (instruction, table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes), rows.collect())
 }
 
 /// A table for choosing among the candidates, with the blank vote at the end.
@@ -543,11 +536,8 @@ fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> Answer
         labels.map(|(number, label)| name_row(number, &label, 1, sizes)).collect();
     rows.push(name_row("", "一个也不选（空白票）", 1, sizes));
 
-    (
-        instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes),
-        table_head("候选人", &["选"], sizes),
-        rows,
-    )
+    let instruction = instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes);
+    (instruction, table_head("候选人", &["选"], sizes), rows)
 }
 
 #[cfg(test)]

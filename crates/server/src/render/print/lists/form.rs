@@ -32,18 +32,14 @@ impl ListSheets<'_> {
         }
 
         if self.list.row.purpose == Purpose::Comments {
-            report.add_blank_field(
-                "对第　　　段的意见（不写段号，就是对整份草案）：",
-                BlankSize::HalfPage,
-            );
+            let label = "对第　　　段的意见（不写段号，就是对整份草案）：";
+            report.add_blank_field(label, BlankSize::HalfPage);
         } else {
             report.add_blank_field("还想说的话（可以不写）：", BlankSize::Lines);
         }
 
-        report.add_table(
-            &["楼栋", "单元", "房号", "业主姓名"],
-            vec![(0..4).map(|_| Cell::Empty).collect()],
-        );
+        let blank_row = (0..4).map(|_| Cell::Empty).collect();
+        report.add_table(&["楼栋", "单元", "房号", "业主姓名"], vec![blank_row]);
         let period = format!(
             "请在 {} 之间签字，交给{}。由别人代签的，要附业主的委托书。",
             self.describe_period(),

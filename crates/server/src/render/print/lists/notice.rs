@@ -109,12 +109,8 @@ impl ListSheets<'_> {
     /// Returns the verdict and current objections, followed by the result text from the notice
     /// board.
     fn describe_result(&self, totals: &Totals) -> Vec<String> {
-        let (_, text) = write_result(
-            self.list.row.purpose,
-            &self.list.content,
-            totals,
-            self.list.figures.disclosure.as_ref(),
-        );
+        let disclosure = self.list.figures.disclosure.as_ref();
+        let (_, text) = write_result(self.list.row.purpose, &self.list.content, totals, disclosure);
 
         let mut lines: Vec<String> = self.describe_verdict().into_iter().collect();
         // The result is posted on its own, so it repeats what was decided.

@@ -51,13 +51,9 @@ impl TableData {
         } else {
             Vec::new()
         };
-        let objections = issues::list_public_page(
-            ctx,
-            &list.row.community_id,
-            Some(&list.row.id),
-            i64::MAX,
-            i64::MAX,
-        )?;
+        let community = &list.row.community_id;
+        let objections =
+            issues::list_public_page(ctx, community, Some(&list.row.id), i64::MAX, i64::MAX)?;
 
         Ok(Self {
             rows,
@@ -185,29 +181,23 @@ impl ListSheets<'_> {
                 data.received_comments,
                 data.answered_comments.len()
             ));
-            report.add_table(
-                &["段", "意见", "答复", "理由"],
-                data.answered_comments.iter().map(to_comment_row).collect(),
-            );
+            let rows = data.answered_comments.iter().map(to_comment_row).collect();
+            report.add_table(&["段", "意见", "答复", "理由"], rows);
         }
 
         report.add_heading("各户");
         let to_row =
             |row: &TableRow| self.to_row(row, vec![Cell::Text(self.list_answers(row).join("／"))]);
-        report.add_table(
-            &["房号", "姓名", "面积㎡", "回答", "日期", "方式"],
-            data.rows.iter().map(to_row).collect(),
-        );
+        let rows = data.rows.iter().map(to_row).collect();
+        report.add_table(&["房号", "姓名", "面积㎡", "回答", "日期", "方式"], rows);
         if !data.silent.is_empty() {
             report.add_text(format!("没有填写的：{}。", data.silent.join("、")));
         }
 
         if !data.objections.is_empty() {
             report.add_heading("已受理的异议");
-            report.add_table(
-                &["编号", "内容", "情况"],
-                data.objections.iter().rev().map(to_objection_row).collect(),
-            );
+            let rows = data.objections.iter().rev().map(to_objection_row).collect();
+            report.add_table(&["编号", "内容", "情况"], rows);
         }
 
         report.add_notes(vec![self.describe_digest()]);
@@ -300,13 +290,9 @@ impl ListSheets<'_> {
     fn to_row(&self, row: &TableRow, answers: Vec<Cell>) -> Vec<Cell> {
         let units: Vec<String> = row.units.iter().map(label_unit).collect();
         let home = [Cell::Text(units.join("、")), Cell::text(&row.name), Cell::Area(row.area)];
-        home.into_iter()
-            .chain(answers)
-            .chain([
-                Cell::Text(self.describe_day(Timestamp::from_millis(row.at))),
-                Cell::Text(row.describe_way()),
-            ])
-            .collect()
+        let day = Cell::Text(self.describe_day(Timestamp::from_millis(row.at)));
+        let way = Cell::Text(row.describe_way());
+        home.into_iter().chain(answers).chain([day, way]).collect()
     }
 
     fn describe_digest(&self) -> String {
