@@ -111,12 +111,9 @@ impl Client {
         let bearer = token.map(|token| format!("Bearer {token}"));
         let headers: Vec<(&str, &str)> =
             bearer.iter().map(|bearer| ("Authorization", bearer.as_str())).collect();
-        self.json(&self.request(
-            "POST",
-            path,
-            &headers,
-            Some(("application/json", body.to_string().as_bytes())),
-        )?)
+        let body = body.to_string();
+        let content = ("application/json", body.as_bytes());
+        self.json(&self.request("POST", path, &headers, Some(content))?)
     }
 
     /// Sends a request. `body` holds the media type and the content.
@@ -161,12 +158,8 @@ impl Client {
     ) -> Result<Answer, RequestError> {
         let mut answer = answer.map_err(|error| self.transport_error(&error.to_string()))?;
         let status = answer.status();
-        let etag = answer
-            .headers()
-            .get("etag")
-            .and_then(|value| value.to_str().ok())
-            .unwrap_or_default()
-            .to_owned();
+        let etag = answer.headers().get("etag").and_then(|value| value.to_str().ok());
+        let etag = etag.unwrap_or_default().to_owned();
         let body = answer.body_mut().with_config().limit(MAX_RESPONSE_BYTES).read_to_vec();
         let body = body.map_err(|error| self.transport_error(&error.to_string()))?;
         if status.is_success() {
@@ -189,13 +182,8 @@ impl Client {
 fn describe_problem(problem: &Value, lang: Language) -> String {
     let fields = problem.get("errors").and_then(Value::as_array).into_iter().flatten();
     let causes = std::iter::once(problem).chain(fields).filter_map(|part| part.get("detail"));
-    let messages: Vec<&str> = problem
-        .get("title")
-        .into_iter()
-        .chain(causes)
-        .filter_map(Value::as_str)
-        .take(MAX_CAUSES)
-        .collect();
+    let parts = problem.get("title").into_iter().chain(causes);
+    let messages: Vec<&str> = parts.filter_map(Value::as_str).take(MAX_CAUSES).collect();
     printable(&messages.join(lang.pick("；", "; ")), 600)
 }
 

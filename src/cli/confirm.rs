@@ -90,10 +90,8 @@ fn first_difference(digest: Digest, heard: &str) -> Option<usize> {
         return Some(0);
     }
 
-    own.chunks(3)
-        .zip(theirs.chunks(3))
-        .position(|(own, theirs)| own != theirs)
-        .map(|group| group.saturating_add(1))
+    let mut groups = own.chunks(3).zip(theirs.chunks(3));
+    groups.position(|(own, theirs)| own != theirs).map(|group| group.saturating_add(1))
 }
 
 #[cfg(test)]

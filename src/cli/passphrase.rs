@@ -59,14 +59,8 @@ pub(super) fn choose(
     let passphrase = match file(matches) {
         Some(path) => vault::read_secret(path, lang)?,
         None => {
-            let first = prompt_hidden(
-                &format!(
-                    "{} {}: ",
-                    lang.pick("请设定口令", "New passphrase for"),
-                    shown(protected_file)
-                ),
-                lang,
-            )?;
+            let label = lang.pick("请设定口令", "New passphrase for");
+            let first = prompt_hidden(&format!("{label} {}: ", shown(protected_file)), lang)?;
             let second =
                 prompt_hidden(lang.pick("请再输入一遍: ", "Repeat the passphrase: "), lang)?;
             if *first != *second {

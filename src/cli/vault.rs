@@ -31,10 +31,8 @@ pub(super) fn work_argument(lang: Language) -> Arg {
 
 /// The scrypt work factor for a new file.
 pub(super) fn work(matches: &ArgMatches, lang: Language) -> Work {
-    let asked = matches
-        .get_one::<u8>("work-factor")
-        .and_then(|log_n| Work::new(*log_n))
-        .unwrap_or(Work::USUAL);
+    let work_factor = matches.get_one::<u8>("work-factor");
+    let asked = work_factor.and_then(|log_n| Work::new(*log_n)).unwrap_or(Work::USUAL);
     if asked.log_n() < Work::USUAL.log_n() {
         print_error(lang.pick(
             "警告：--work-factor 低于 18，口令容易被猜出，只可用于试验",

@@ -100,16 +100,13 @@ fn confirm_against_notice(
     ]);
     print(&wrap_prose(&text), lang)?;
 
+    let uuid_prompt = lang.pick(
+        "表决编号（公开页网址中 /p/ 后面）: ",
+        "Poll ID (after /p/ in the public page's URL): ",
+    );
     let asked = [
         ("weborigin", weborigin, lang.pick("公告上的网址: ", "URL on the notice: ")),
-        (
-            "uuid",
-            uuid,
-            lang.pick(
-                "表决编号（公开页网址中 /p/ 后面）: ",
-                "Poll ID (after /p/ in the public page's URL): ",
-            ),
-        ),
+        ("uuid", uuid, uuid_prompt),
     ];
     for (name, expected, prompt) in asked {
         let describe_mismatch = |entered: &str| {
@@ -118,15 +115,14 @@ fn confirm_against_notice(
             let same =
                 normalised == expected || expected.strip_prefix("https://") == Some(normalised);
             (!same).then(|| {
+                let entered = printable(entered, 200);
                 lang.select([
                     format!(
-                        "公告上是“{}”，名单里却是“{expected}”：请勿制作资格码，先问清楚",
-                        printable(entered, 200)
+                        "公告上是“{entered}”，名单里却是“{expected}”：请勿制作资格码，先问清楚"
                     ),
                     format!(
-                        "the notice says {}, but the list says {expected}. Find out why before \
-                         you make any slips",
-                        printable(entered, 200)
+                        "the notice says {entered}, but the list says {expected}. Find out why \
+                         before you make any slips"
                     ),
                 ])
             })
@@ -160,11 +156,8 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> 
     // Derive the public credentials from the serialised list, so that they match what will be read
     // from the file later.
     let reloaded = PrivateList::parse(&text).map_err(|fault| CommandError(fault.say(lang)))?;
-    let public = reloaded
-        .points()
-        .map_err(|fault| CommandError(fault.to_string()))?
-        .to_bytes()
-        .map_err(|fault| CommandError(fault.say(lang)))?;
+    let derived = reloaded.points().map_err(|fault| CommandError(fault.to_string()))?;
+    let public = derived.to_bytes().map_err(|fault| CommandError(fault.say(lang)))?;
 
     // Write both files to a temporary folder and rename it, so that they appear atomically.
     let parent = folder_of(folder);

@@ -347,12 +347,8 @@ impl Inputs<'_> {
 
         findings.log_checked = true;
         findings.is_other_poll = is_other_poll;
-        let verified = findings.step(
-            lang.pick("回执", "Receipt"),
-            receipt,
-            |(_, description)| description.clone(),
-            lang,
-        );
+        let name = lang.pick("回执", "Receipt");
+        let verified = findings.step(name, receipt, |(_, description)| description.clone(), lang);
         findings.receipt = verified.map(|(receipt, _)| receipt);
         Ok(findings)
     }

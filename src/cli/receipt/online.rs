@@ -37,11 +37,8 @@ impl Inputs<'_> {
         let client = &Client::new(format!("{origin}/api/v1/public/polls/{poll}"), self.lang);
         let opening = client.get(&format!("opening/{OPENING}"))?;
         let election = client.get(&format!("opening/{ELECTION}"))?;
-        let anchor = self.anchor(
-            self.lang.pick("服务", "the service"),
-            opening.as_bytes(),
-            election.as_bytes(),
-        )?;
+        let source = self.lang.pick("服务", "the service");
+        let anchor = self.anchor(source, opening.as_bytes(), election.as_bytes())?;
 
         let mut findings = self.check_signature(&anchor)?;
         let Some(receipt) = findings.receipt.clone() else { return Ok(findings) };

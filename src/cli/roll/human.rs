@@ -32,11 +32,8 @@ pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Language
 
 /// Lists a voter's flats in the form `3-2-501`.
 pub(super) fn units_of(roll: &Roll, number: u32) -> Vec<String> {
-    let voter = roll
-        .voters()
-        .binary_search_by_key(&number, |voter| voter.number)
-        .ok()
-        .and_then(|at| roll.voters().get(at));
+    let position = roll.voters().binary_search_by_key(&number, |voter| voter.number).ok();
+    let voter = position.and_then(|at| roll.voters().get(at));
     let units =
         voter.into_iter().flat_map(|voter| &voter.units).filter_map(|unit| roll.units().get(*unit));
     units.map(|unit| unit.address.to_string()).collect()
@@ -116,14 +113,13 @@ impl Page<'_> {
             [UnitUse::Residential, UnitUse::Shop, UnitUse::Parking, UnitUse::Storage].map(count);
         let total = self.roll.total();
         let area = SquareMetres(total.area);
+        let people = total.people;
         let accepted = lang.select([
             format!(
-                "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
-                total.people
+                "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {people} 人，面积 {area} 平方米"
             ),
             format!(
-                "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
-                total.people
+                "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {people} voters, {area} m2"
             ),
         ]);
         text.push_str(&wrap_hanging(lang.pick("可用：", "In: "), &accepted));
@@ -155,10 +151,8 @@ impl Page<'_> {
 
         let mut text = String::new();
         for ((code, topic), waiting) in by_code {
-            text.push_str(&format!(
-                "\n{}",
-                wrap_hanging("● ", explain_review_reason(code, topic, self.lang))
-            ));
+            let reason = explain_review_reason(code, topic, self.lang);
+            text.push_str(&format!("\n{}", wrap_hanging("● ", reason)));
             for wait in waiting {
                 // Rows with the same value need the same decision, so only the first is listed.
                 let cause = causes.get(&(code, wait.column, wait.found.trim()));
@@ -168,11 +162,8 @@ impl Page<'_> {
 
                 let mut line = self.format_position(wait.at);
                 if !wait.found.trim().is_empty() {
-                    line = format!(
-                        "{line}{}{}",
-                        self.lang.pick("：", ": "),
-                        printable(&wait.found, MAX_CELL_CHARS)
-                    );
+                    let found = printable(&wait.found, MAX_CELL_CHARS);
+                    line = format!("{line}{}{found}", self.lang.pick("：", ": "));
                 }
                 if let Some(count) = cause.map(|rows| rows.len()).filter(|count| *count > 1) {
                     line.push_str(

@@ -189,11 +189,8 @@ fn format_templates(
         if let Some(advice) = provider.advise_on_variables(&template) {
             text.push_str(&format!("# {}\n", lang.select(advice)));
         }
-        text.push_str(&format!(
-            "{}: {}\n",
-            template.name,
-            provider.format_template(&template.words)
-        ));
+        let wording = provider.format_template(&template.words);
+        text.push_str(&format!("{}: {wording}\n", template.name));
     }
     text
 }
@@ -248,10 +245,8 @@ fn run_resume(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError
     }
     for poll in matches.get_many::<String>("without-checkpoint").into_iter().flatten() {
         let poll = PollId::new(poll);
-        answers.push((
-            printable(&poll, 60),
-            service.resume_without_checkpoint(&poll, accept_loss).map(|verdict| (poll, verdict)),
-        ));
+        let outcome = service.resume_without_checkpoint(&poll, accept_loss);
+        answers.push((printable(&poll, 60), outcome.map(|verdict| (poll, verdict))));
     }
 
     let mut messages = Vec::new();

@@ -14,11 +14,8 @@ pub(super) fn url_arg(lang: Language) -> Arg {
 
 /// The webhook for alerts, if one is configured. An empty value counts as unset.
 pub(super) fn read_webhook(matches: &ArgMatches) -> Result<Option<AlertWebhook>, Text<String>> {
-    matches
-        .get_one::<String>("alert-url")
-        .filter(|url| !url.trim().is_empty())
-        .map(|url| AlertWebhook::new(url))
-        .transpose()
+    let url = matches.get_one::<String>("alert-url").filter(|url| !url.trim().is_empty());
+    url.map(|url| AlertWebhook::new(url)).transpose()
 }
 
 pub(super) fn test_command(lang: Language) -> Command {

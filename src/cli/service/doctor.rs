@@ -159,9 +159,6 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     };
     print(&text, lang)?;
 
-    Ok(if findings.iter().any(|finding| finding.level == Level::Bad) {
-        Exit::Invalid
-    } else {
-        Exit::Good
-    })
+    let has_failed = findings.iter().any(|finding| finding.level == Level::Bad);
+    Ok(if has_failed { Exit::Invalid } else { Exit::Good })
 }

@@ -54,12 +54,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
 fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
     let MoveOutcome::Moved { tables, log_count } = outcome else {
-        return lang
-            .pick(
-                "上次已经搬完，这次没有改动。",
-                "The database has already been moved; nothing was changed.",
-            )
-            .into();
+        let message = lang.pick(
+            "上次已经搬完，这次没有改动。",
+            "The database has already been moved; nothing was changed.",
+        );
+        return message.into();
     };
 
     let table_count = tables.len();

@@ -425,10 +425,8 @@ pub(super) fn sms(matches: &ArgMatches) -> Sms {
 /// The website's operator and filing numbers. An empty value counts as unset.
 pub(super) fn site(matches: &ArgMatches) -> Site {
     let text = |name| {
-        matches
-            .get_one::<String>(name)
-            .map(|text| text.trim().to_owned())
-            .filter(|text| !text.is_empty())
+        let value = matches.get_one::<String>(name);
+        value.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
     };
     Site {
         operator: text("operator"),

@@ -89,16 +89,11 @@ pub(super) fn switch(
     } else {
         sms::connect_provider(service, matches, lang)?
     };
-    let obstacle = service
-        .sms()
-        .check_can_send(StaffText::Code)
-        .err()
-        .map(|SmsError(words)| lang.select(words));
+    let send_check = service.sms().check_can_send(StaffText::Code);
+    let obstacle = send_check.err().map(|SmsError(words)| lang.select(words));
     if let (Some(true), Some(obstacle)) = (turns_on, &obstacle) {
-        return Err(CommandError(format!(
-            "{}{obstacle}",
-            lang.pick("没有开启登录验证码：", "Sign-in codes were not turned on: ")
-        )));
+        let refusal = lang.pick("没有开启登录验证码：", "Sign-in codes were not turned on: ");
+        return Err(CommandError(format!("{refusal}{obstacle}")));
     }
 
     let readiness = service.switch_second_factor(turns_on).explain(lang)?;
@@ -126,13 +121,9 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
          With the Debian package, replace yepiao with sudo yepiaoctl.",
     ))];
     if let Some(obstacle) = obstacle {
-        lines.push(format!(
-            "{}{obstacle}",
-            lang.pick(
-                "注意：现在发不出登录验证码。",
-                "NOTE: sign-in codes cannot be sent right now: "
-            )
-        ));
+        let warning = lang
+            .pick("注意：现在发不出登录验证码。", "NOTE: sign-in codes cannot be sent right now: ");
+        lines.push(format!("{warning}{obstacle}"));
     }
     if !readiness.programs.is_empty() {
         let note = lang.pick(

@@ -242,11 +242,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     if let Err(fault) = service.save_public_url() {
         tracing::error!(%fault, "the public URL could not be saved for admin commands");
     }
-    print_error(&format!(
-        "{} http://{}",
-        lang.pick("正在监听", "listening on"),
-        running_service.address()
-    ));
+    let listening = lang.pick("正在监听", "listening on");
+    print_error(&format!("{listening} http://{}", running_service.address()));
     if let Err(fault) = first_account::announce(service, matches, lang) {
         tracing::error!(%fault, "the check for a first account failed");
     }

@@ -80,10 +80,9 @@ pub(super) fn parse_provider_and_set(
 ) -> Result<(Provider, TemplateSet), CommandError> {
     let settings = provider_settings(matches);
     let describe = |fault: SmsError| to_settings_error(&fault, lang);
-    Ok((
-        settings.parse_provider().map_err(describe)?,
-        settings.parse_templates().map_err(describe)?,
-    ))
+    let provider = settings.parse_provider().map_err(describe)?;
+    let set = settings.parse_templates().map_err(describe)?;
+    Ok((provider, set))
 }
 
 /// Tells the operator which templates are missing. They do not stop the service, because an
@@ -136,12 +135,8 @@ pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, CommandErr
 
     let mut line = Zeroizing::new(String::new());
     let read_result = input.lock().take(MAX_LINE_BYTES).read_line(&mut line);
-    read_result.map_err(|error| {
-        CommandError(format!(
-            "{}: {error}",
-            lang.pick("读不到手机号", "the phone number cannot be read")
-        ))
-    })?;
+    let fault = lang.pick("读不到手机号", "the phone number cannot be read");
+    read_result.map_err(|error| CommandError(format!("{fault}: {error}")))?;
     Ok(line)
 }
 

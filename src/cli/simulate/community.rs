@@ -59,11 +59,8 @@ pub(super) fn roll(
     let row = |i: u32| {
         let in_building = i.checked_rem(FLATS_PER_BUILDING).unwrap_or_default();
         let in_stair = in_building.checked_rem(FLATS_PER_STAIRWELL).unwrap_or_default();
-        let room = in_stair
-            .div_euclid(4)
-            .saturating_add(1)
-            .saturating_mul(100)
-            .saturating_add(in_stair.rem_euclid(4));
+        let floor = in_stair.div_euclid(4).saturating_add(1);
+        let room = floor.saturating_mul(100).saturating_add(in_stair.rem_euclid(4));
         let from_one = |number: u32| number.saturating_add(1).to_string();
 
         HolderRow {
@@ -102,17 +99,14 @@ fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<AgendaItem> {
     };
 
     let seats = u16::try_from(plan.seats).unwrap_or(u16::MAX);
+    // A full committee has an odd number of seats from 5 to 11. Any other number is treated as a
+    // by-election.
+    let is_whole = matches!(plan.seats, 5 | 7 | 9 | 11);
     let committee = (plan.candidates > 0).then(|| {
         AgendaItem::Committee(CommitteeItem {
             title: format!("选举业主委员会委员（最多选 {} 人）", plan.seats),
             text: String::new(),
-            // A full committee has an odd number of seats from 5 to 11. Any other number is treated
-            // as a by-election.
-            scope: if matches!(plan.seats, 5 | 7 | 9 | 11) {
-                Scope::Whole
-            } else {
-                Scope::Vacancies
-            },
+            scope: if is_whole { Scope::Whole } else { Scope::Vacancies },
             seats,
             alternates: seats,
             vote: rules.rules().candidate_vote.value,

@@ -66,12 +66,9 @@ pub(super) fn hold(
         people: &poll.people_list,
         area: &poll.area_list,
     };
-    let mut pair = Pair::create(
-        BufWriter::new(&*outputs.people),
-        BufWriter::new(&*outputs.area),
-        close,
-        &files,
-    )?;
+    let people_writer = BufWriter::new(&*outputs.people);
+    let area_writer = BufWriter::new(&*outputs.area);
+    let mut pair = Pair::create(people_writer, area_writer, close, &files)?;
 
     let show_progress = |percent| {
         status.show(&format!("{}{percent}%", lang.pick("正在投票：", "voting: ")));

@@ -148,6 +148,7 @@ fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, CommandError> {
         Some(shape) if !matches.contains_id("trustee-list") => *shape,
         _ => (1, 1),
     };
+    let trustee_file = matches.get_one::<PathBuf>("trustee-list");
     let plan = Plan {
         voters,
         candidates,
@@ -158,10 +159,7 @@ fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, CommandError> {
         papers: number("paper").unwrap_or(voters.div_euclid(20)),
         voids: number("voids").unwrap_or(voters.div_euclid(50)),
         revotes: number("revotes").unwrap_or_default(),
-        trustee_list: matches
-            .get_one::<PathBuf>("trustee-list")
-            .map(|path| read_trustees(path, lang))
-            .transpose()?,
+        trustee_list: trustee_file.map(|path| read_trustees(path, lang)).transpose()?,
     };
 
     if threshold < trustees

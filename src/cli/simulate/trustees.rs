@@ -57,10 +57,8 @@ fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Simul
     let deal = |(i, member): (u32, &Member)| {
         certificates.participant(member)?.deal(&mut source.of("polynomial", i))
     };
-    let dealt = Polynomials::read(
-        &certificates,
-        &(0..).zip(&members).map(deal).collect::<Result<Vec<_>, _>>()?,
-    )?;
+    let polynomials = (0..).zip(&members).map(deal).collect::<Result<Vec<_>, _>>()?;
+    let dealt = Polynomials::read(&certificates, &polynomials)?;
 
     let finish = |(index, (i, member)): (usize, (u32, &Member))| {
         let message = dealt.for_member(index)?;
@@ -70,10 +68,8 @@ fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Simul
     };
     let assembled = dealt.assemble(&numbered().map(finish).collect::<Result<Vec<_>, _>>()?)?;
 
-    let needed = members
-        .iter()
-        .zip(&assembled.shares)
-        .take(usize::try_from(plan.threshold).unwrap_or(usize::MAX));
+    let quorum_size = usize::try_from(plan.threshold).unwrap_or(usize::MAX);
+    let needed = members.iter().zip(&assembled.shares).take(quorum_size);
     let open = |(number, (member, share)): (u32, (&Member, &String))| {
         let opened =
             member.open(share.as_bytes(), &assembled.joint).map_err(SimulationError::own)?;

@@ -18,11 +18,9 @@ impl Chinese for Fault {
             Self::TallyJson(fault) => format!("加密的总数：{}", fault.zh()),
             Self::TallyShape => "加密的总数：份数与题目和选项不符".to_owned(),
             Self::TallyDiffers { question, answer } => {
-                format!(
-                    "加密的总数：第 {} 题第 {} 份，不是计入的选票之和",
-                    nth(*question),
-                    nth(*answer)
-                )
+                let question = nth(*question);
+                let answer = nth(*answer);
+                format!("加密的总数：第 {question} 题第 {answer} 份，不是计入的选票之和")
             }
             Self::NumTallied { stated, counted } => {
                 format!("写的是 {stated} 人，实际计入 {counted} 人")

@@ -161,11 +161,8 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
             "也可能是本程序太旧，请换最新版。",
             " This verifier may also be too old, so try the latest version.",
         );
-        return format!(
-            "{first}{}{}",
-            if may_be_newer { update } else { "" },
-            redownload_advice(lang)
-        );
+        let update = if may_be_newer { update } else { "" };
+        return format!("{first}{update}{}", redownload_advice(lang));
     }
     let text = match report.stage {
         RecordStage::Counted => lang.pick(

@@ -15,11 +15,9 @@ impl Chinese for ShareFault {
                 format!("第 {} 题第 {} 份数据与其他保管人的对不上", nth(*question), nth(*answer))
             }
             Self::Proof { question, answer } => {
-                format!(
-                    "第 {} 题第 {} 份数据的证明是假的，不是用本人钥匙开的",
-                    nth(*question),
-                    nth(*answer)
-                )
+                let question = nth(*question);
+                let answer = nth(*answer);
+                format!("第 {question} 题第 {answer} 份数据的证明是假的，不是用本人钥匙开的")
             }
         }
     }

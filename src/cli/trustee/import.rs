@@ -59,10 +59,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     } else {
         let trustees =
             vault::read_small(required_path(matches, "trustees")?, MAX_TRUSTEES_BYTES, lang)?;
-        (
-            Custody::of_member(&secret("member-key")?, &secret("dkey")?, &trustees),
-            required_path(matches, "member-key")?,
-        )
+        let imported = Custody::of_member(&secret("member-key")?, &secret("dkey")?, &trustees);
+        (imported, required_path(matches, "member-key")?)
     };
     let custody = imported.map_err(|fault| fault.in_file(file, lang))?;
     let public = custody.public_key().map_err(|fault| CommandError(fault.say(lang)))?;

@@ -86,11 +86,8 @@ impl<'p> Key<'p> {
         self.custody
             .owner(&request.trustees)
             .map_err(|fault| fault.in_file(self.path, self.lang))?;
-        if self
-            .custody
-            .lock(&request.statement)
-            .map_err(|fault| fault.in_file(self.path, self.lang))?
-        {
+        let lock_result = self.custody.lock(&request.statement);
+        if lock_result.map_err(|fault| fault.in_file(self.path, self.lang))? {
             self.save()?;
         }
         Ok(Locked(self))
@@ -104,10 +101,8 @@ impl Locked<'_> {
     /// Signs the statement and returns the contents of the signature file.
     pub(super) fn sign(&self, request: &ToDecrypt) -> Result<Vec<u8>, CommandError> {
         let Self(key) = self;
-        let signed = key
-            .custody
-            .sign(request, &mut random(key.lang)?)
-            .map_err(|fault| fault.in_file(key.path, key.lang))?;
+        let signed = key.custody.sign(request, &mut random(key.lang)?);
+        let signed = signed.map_err(|fault| fault.in_file(key.path, key.lang))?;
         yepiao_election::json::to_canonical(&signed)
             .map_err(|fault| CommandError(fault.say(key.lang)))
     }
@@ -121,10 +116,8 @@ impl Locked<'_> {
     ) -> Result<Vec<u8>, CommandError> {
         let Self(key) = self;
         let lang = key.lang;
-        let bytes = key
-            .custody
-            .decrypt(request, closing, &mut random(lang)?)
-            .map_err(|fault| fault.in_file(key.path, lang))?;
+        let decrypted = key.custody.decrypt(request, closing, &mut random(lang)?);
+        let bytes = decrypted.map_err(|fault| fault.in_file(key.path, lang))?;
         key.save()?;
         Ok(bytes)
     }

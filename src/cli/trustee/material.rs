@@ -103,12 +103,8 @@ impl Material {
         let Some(request) = decryption else {
             for ran in report.checks.iter().filter(|ran| ran.failures > 0) {
                 for finding in &ran.findings {
-                    print_error(&format!(
-                        "{}: {}: {}",
-                        shown(path),
-                        finding.file,
-                        printable(&finding.fault.say(lang), 400)
-                    ));
+                    let fault = printable(&finding.fault.say(lang), 400);
+                    print_error(&format!("{}: {}: {fault}", shown(path), finding.file));
                 }
             }
             return Err(reject(lang.pick(

@@ -150,12 +150,8 @@ impl Page<'_> {
 
         if let Some(against) = against {
             let status = if against.holds() { Status::Passed } else { Status::Failed };
-            text.push_str(&check(
-                lang,
-                status,
-                lang.pick("旧文件比对", "Older copy"),
-                &against.finding(lang),
-            ));
+            let label = lang.pick("旧文件比对", "Older copy");
+            text.push_str(&check(lang, status, label, &against.finding(lang)));
         }
         text
     }
@@ -308,10 +304,9 @@ impl Page<'_> {
             None => conclusion(self.report, lang),
             // The usual "valid" conclusion would contradict the failed comparison.
             Some(differs) if is_valid => {
-                format!(
-                    "{differs}{gap}{}",
-                    lang.pick("这份文件自身的检查都通过。", "The file's own checks passed.")
-                )
+                let passed =
+                    lang.pick("这份文件自身的检查都通过。", "The file's own checks passed.");
+                format!("{differs}{gap}{passed}")
             }
             Some(differs) => format!("{}{gap}{differs}", conclusion(self.report, lang)),
         };

@@ -34,11 +34,8 @@ impl Line {
 }
 
 fn format_progress(lang: Language, length: u64, Progress { bytes, ballots }: Progress) -> String {
-    let percent = u128::from(bytes)
-        .saturating_mul(100)
-        .checked_div(u128::from(length))
-        .unwrap_or(100)
-        .min(100);
+    let scaled = u128::from(bytes).saturating_mul(100);
+    let percent = scaled.checked_div(u128::from(length)).unwrap_or(100).min(100);
     let read = bytes >> 20;
     let all = length >> 20;
     lang.select([

@@ -118,10 +118,8 @@ pub(super) fn shorten(text: &str) -> String {
 /// Formats a timestamp in Beijing time. The report states the time zone once.
 pub(super) fn format_time(millis: i64, lang: Language) -> String {
     let Ok(time) = Timestamp::from_millisecond(millis) else { return millis.to_string() };
-    Offset::constant(8)
-        .to_datetime(time)
-        .strftime(lang.pick("%Y年%-m月%-d日 %H:%M", "%-d %B %Y, %H:%M"))
-        .to_string()
+    let pattern = lang.pick("%Y年%-m月%-d日 %H:%M", "%-d %B %Y, %H:%M");
+    Offset::constant(8).to_datetime(time).strftime(pattern).to_string()
 }
 
 pub(super) const fn name_verdict(verdict: MatterVerdict, lang: Language) -> &'static str {
@@ -285,10 +283,8 @@ impl Sheet {
         let fits = |columns: usize, lines: usize| {
             widths.iter().map(|used| used.div_ceil(columns)).sum::<usize>() <= lines
         };
-        TYPE_SIZES
-            .into_iter()
-            .find(|(_, columns, lines)| fits(*columns, *lines))
-            .map_or(MULTI_PAGE_TYPE, |(size, ..)| size)
+        let fitting = TYPE_SIZES.into_iter().find(|(_, columns, lines)| fits(*columns, *lines));
+        fitting.map_or(MULTI_PAGE_TYPE, |(size, ..)| size)
     }
 
     fn write_figures(&self) -> String {

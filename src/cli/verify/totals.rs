@@ -20,12 +20,8 @@ pub(super) fn counted(report: &Report) -> Option<Vec<Counted<'_>>> {
     if rows.len() != parameters.questions.len() {
         return None;
     }
-    parameters
-        .questions
-        .iter()
-        .zip(rows)
-        .map(|(question, row)| count_question(question, row))
-        .collect()
+    let questions = parameters.questions.iter().zip(rows);
+    questions.map(|(question, row)| count_question(question, row)).collect()
 }
 
 fn count_question<'r>(question: &'r Question, row: &[u64]) -> Option<Counted<'r>> {

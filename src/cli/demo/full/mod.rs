@@ -57,11 +57,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let address = Address::choose(matches, saved.as_ref().map(|state| state.port), lang)?;
     let exits_after_count =
         matches.get_one::<String>("until").is_some_and(|until| until == "counted");
-    let output = if std::io::stdout().is_terminal() && !exits_after_count {
-        Output::Brief
-    } else {
-        Output::Full
-    };
+    let is_brief = std::io::stdout().is_terminal() && !exits_after_count;
+    let output = if is_brief { Output::Brief } else { Output::Full };
 
     if let Some(warning) = address.warning(lang) {
         print_error(&warning);

@@ -20,12 +20,9 @@ pub(super) fn fill_queue(stage: &Stage) -> Result<(), CommandError> {
         let claim = json!({ "unit": unit, "name": name, "way": "photo" });
         let created = stage.post(&stage.in_public_community("claims"), &claim)?;
 
-        stage.client.request(
-            "PUT",
-            &format!("api/v1/public/claims/{}/photo?consent=true", text(&created, "number")),
-            &[("Yepiao-Secret", &text(&created, "key"))],
-            Some((FILE, PHOTO)),
-        )?;
+        let path = format!("api/v1/public/claims/{}/photo?consent=true", text(&created, "number"));
+        let key = text(&created, "key");
+        stage.client.request("PUT", &path, &[("Yepiao-Secret", &key)], Some((FILE, PHOTO)))?;
     }
     Ok(())
 }

@@ -178,11 +178,8 @@ impl Folder {
             })
         };
 
-        fs::read_to_string(self.file(SLIPS))
-            .unwrap_or_default()
-            .split("\n\n")
-            .filter_map(read)
-            .collect()
+        let slips = fs::read_to_string(self.file(SLIPS)).unwrap_or_default();
+        slips.split("\n\n").filter_map(read).collect()
     }
 
     /// The path of a file in the folder.

@@ -55,15 +55,9 @@ impl Outcome {
 
 /// Lets these voters vote concurrently.
 pub(crate) fn cast(stage: &Stage, election: &Election, voters: &[Voter<'_>]) -> Outcome {
-    let booth = Booth {
-        stage,
-        client: Client::direct(
-            format!("{}/api/v1/public/polls/{}", stage.url, stage.poll),
-            stage.lang,
-        ),
-        election,
-        sealer: Sealer::new(election),
-    };
+    let poll_url = format!("{}/api/v1/public/polls/{}", stage.url, stage.poll);
+    let client = Client::direct(poll_url, stage.lang);
+    let booth = Booth { stage, client, election, sealer: Sealer::new(election) };
 
     let vote_all = || voters.par_iter().map(|voter| booth.vote(voter)).collect();
     let results: Vec<_> = match ThreadPoolBuilder::new().num_threads(CONCURRENT_VOTERS).build() {

@@ -116,17 +116,12 @@ fn settle(book: &Book) -> Result<(Preview, BTreeSet<(RowPosition, RowCode)>), Im
     let today = day(EARLY_START_MS);
     let mut asked = BTreeSet::new();
     let mut decisions = Vec::new();
+    let mapping = Mapping::default();
+    let estate = roll_import::Estate::default();
 
     // An answer can raise a new question. The loop ends because each is answered only once.
     loop {
-        let preview = roll_import::preview(
-            book,
-            &Mapping::default(),
-            &decisions,
-            COUNTING,
-            today,
-            &roll_import::Estate::default(),
-        )?;
+        let preview = roll_import::preview(book, &mapping, &decisions, COUNTING, today, &estate)?;
 
         let answers: Vec<Decision> = preview
             .waiting

@@ -146,10 +146,8 @@ impl Menu<'_> {
 
     fn stop(&mut self) -> Result<(), CommandError> {
         self.desktop.home.forget_instance();
-        self.started
-            .take()
-            .map_or(Ok(()), |started| started.running.stop())
-            .explain(self.desktop.lang)
+        let stop_result = self.started.take().map_or(Ok(()), |started| started.running.stop());
+        stop_result.explain(self.desktop.lang)
     }
 
     /// Opens the staff console, or a fresh invitation if there is no account yet.

@@ -142,11 +142,8 @@ pub(super) fn read_folder(desktop: &Desktop, data: &DataFolder) -> Vec<SecretsTe
     let locked = LockedSecrets::read(data);
     let codes = recovery::list_known_codes(desktop);
 
-    codes
-        .iter()
-        .flat_map(|code| locked.open(code))
-        .chain(read_all(desktop, list_files(data)))
-        .collect()
+    let unlocked = codes.iter().flat_map(|code| locked.open(code));
+    unlocked.chain(read_all(desktop, list_files(data))).collect()
 }
 
 /// Lists a folder's unencrypted secrets file, its spare, and then the files that they replaced.

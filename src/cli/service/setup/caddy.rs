@@ -73,10 +73,9 @@ fn find_conflict(
     });
     let draft = draft.map_err(|error| machine.describe_write_error(&folder, &error))?;
 
-    let adapt_outcome = machine::run(
-        "caddy",
-        &["adapt", "--adapter", "caddyfile", "--config", &draft.path().to_string_lossy()],
-    );
+    let path = draft.path().to_string_lossy();
+    let adapt_outcome =
+        machine::run("caddy", &["adapt", "--adapter", "caddyfile", "--config", &path]);
     Ok((!adapt_outcome.is_success).then(|| adapt_outcome.last_error_line()))
 }
 
@@ -131,12 +130,8 @@ pub(super) fn configure(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<boo
     if let HttpsMode::Files(pem) = &plan.https {
         let readers =
             machine.find_user("caddy").map(|caddy| FileOwner { user: 0, group: caddy.group });
-        machine.write(
-            CERTIFICATE,
-            pem.as_bytes(),
-            if readers.is_some() { 0o640 } else { 0o600 },
-            readers,
-        )?;
+        let mode = if readers.is_some() { 0o640 } else { 0o600 };
+        machine.write(CERTIFICATE, pem.as_bytes(), mode, readers)?;
     }
 
     machine.write(SITE_FILE, site.as_bytes(), 0o644, None)?;

@@ -66,13 +66,9 @@ pub(super) fn read_chain(
 
     let roots = RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() };
     let algorithms = yepiao_store::tls_provider().signature_verification_algorithms.all;
-    let verdict = verify_server_cert_signed_by_trust_anchor(
-        &leaf,
-        &roots,
-        issuers,
-        UnixTime::now(),
-        algorithms,
-    );
+    let now = UnixTime::now();
+    let verdict =
+        verify_server_cert_signed_by_trust_anchor(&leaf, &roots, issuers, now, algorithms);
     if let Err(Error::InvalidCertificate(
         CertificateError::Expired
         | CertificateError::ExpiredContext { .. }

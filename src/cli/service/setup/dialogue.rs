@@ -49,10 +49,8 @@ impl Dialogue<'_> {
     }
 
     pub(super) fn warn(&self, words: Text<&str>) -> Result<(), CommandError> {
-        print(
-            &wrap_hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)),
-            self.lang,
-        )
+        let warning = printable(self.pick(words), 1000);
+        print(&wrap_hanging(self.lang.pick("注意  ", "NOTE  "), &warning), self.lang)
     }
 
     pub(super) fn cancellation_error(&self) -> CommandError {
@@ -143,11 +141,8 @@ impl Dialogue<'_> {
                 let allowed_answers: Vec<String> = numbered_choices()
                     .map(|(number, (word, _))| if is_asked { number } else { (*word).into() })
                     .collect();
-                CommandError(format!(
-                    "{}{}",
-                    self.lang.pick("请选其中一个：", "choose one of: "),
-                    allowed_answers.join(", ")
-                ))
+                let advice = self.lang.pick("请选其中一个：", "choose one of: ");
+                CommandError(format!("{advice}{}", allowed_answers.join(", ")))
             })
         })
     }
@@ -167,11 +162,10 @@ impl Dialogue<'_> {
 
     /// Reads a line without echoing it to the terminal.
     pub(super) fn read_hidden(&self, label: &str) -> Result<Zeroizing<String>, CommandError> {
-        let prompt = format!(
-            "{label}{}",
-            self.lang
-                .pick("（不显示，粘贴后按回车）：", " (not shown; paste it and press Enter): ")
-        );
+        let hint = self
+            .lang
+            .pick("（不显示，粘贴后按回车）：", " (not shown; paste it and press Enter): ");
+        let prompt = format!("{label}{hint}");
         rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| match error.kind() {
             io::ErrorKind::UnexpectedEof | io::ErrorKind::Interrupted => self.cancellation_error(),
             _ => cannot_read("/dev/tty".as_ref(), &error, self.lang),

@@ -94,10 +94,8 @@ impl SetupPlan {
 
     /// The host and port for reaching the service from this machine.
     pub(super) fn local_address(&self) -> String {
-        self.settings
-            .get_or("YEPIAO_LISTEN", "127.0.0.1:8080")
-            .replace("0.0.0.0:", "127.0.0.1:")
-            .replace("[::]:", "[::1]:")
+        let listen = self.settings.get_or("YEPIAO_LISTEN", "127.0.0.1:8080");
+        listen.replace("0.0.0.0:", "127.0.0.1:").replace("[::]:", "[::1]:")
     }
 }
 
@@ -155,12 +153,8 @@ pub(super) fn write_files(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<b
     let permission =
         format!("# Written by `yepiao setup`.\n[Service]\nReadWritePaths=-{backups}\n");
     for unit in ["yepiao", "yepiao-backup"] {
-        machine.write(
-            &format!("/etc/systemd/system/{unit}.service.d/backup-folder.conf"),
-            permission.as_bytes(),
-            0o644,
-            None,
-        )?;
+        let path = format!("/etc/systemd/system/{unit}.service.d/backup-folder.conf");
+        machine.write(&path, permission.as_bytes(), 0o644, None)?;
     }
 
     // Always rewrite the file, to fix its owner: a copy that root has restored belongs to root.

@@ -29,11 +29,8 @@ pub(super) fn start_all(
             start_caddy(dialogue, plan)?;
         }
     } else {
-        require_success(
-            dialogue,
-            yepiao(&["migrate"]),
-            ["数据库不能用", "the database cannot be used"],
-        )?;
+        let fault = ["数据库不能用", "the database cannot be used"];
+        require_success(dialogue, yepiao(&["migrate"]), fault)?;
         dialogue.warn([
             "这里没有运行 systemd，所以什么都没有启动。请自己启动 yepiaoctl serve 和 Caddy，并每天运行 yepiaoctl backup --rotate",
             "systemd is not running, so nothing was started. Start yepiaoctl serve and Caddy, \
@@ -65,14 +62,9 @@ pub(super) fn start_all(
     // Only enable sign-in codes on a new installation. On an existing one, API clients need tokens
     // first, so the operator decides when.
     let turns_on = is_new && was_sent && confirm_arrival(dialogue)?;
-    report(
-        dialogue,
-        &yepiao(if turns_on {
-            &["admin", "second-factor", "on"]
-        } else {
-            &["admin", "second-factor"]
-        }),
-    )?;
+    let arguments: &[&str] =
+        if turns_on { &["admin", "second-factor", "on"] } else { &["admin", "second-factor"] };
+    report(dialogue, &yepiao(arguments))?;
 
     let secrets = plan.secrets_file();
     dialogue.say([
@@ -87,11 +79,8 @@ pub(super) fn start_all(
         ),
     ])?;
 
-    let link = require_success(
-        dialogue,
-        invite_outcome,
-        ["不能生成邀请链接", "cannot create an invitation"],
-    )?;
+    let fault = ["不能生成邀请链接", "cannot create an invitation"];
+    let link = require_success(dialogue, invite_outcome, fault)?;
     if link.trim().is_empty() {
         let desk = format!("https://{}/desk", plan.domain);
         return dialogue.say([
@@ -164,11 +153,8 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Comman
     dialogue.say(["正在启动……", "Starting…"])?;
     let fault = ["systemd 不接受服务", "systemd rejected the service"];
     require_success(dialogue, systemctl(&["daemon-reload"]), fault)?;
-    require_success(
-        dialogue,
-        systemctl(&["enable", "yepiao.service", "yepiao-backup.timer"]),
-        fault,
-    )?;
+    let enable_outcome = systemctl(&["enable", "yepiao.service", "yepiao-backup.timer"]);
+    require_success(dialogue, enable_outcome, fault)?;
     require_success(dialogue, systemctl(&["start", "yepiao-backup.timer"]), fault)?;
 
     // Reset the failure count, because systemd refuses to start a unit after several failed starts.
@@ -179,10 +165,8 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Comman
         return Ok(());
     }
 
-    let log = machine::run(
-        "journalctl",
-        &["--unit", "yepiao.service", "--lines", "10", "--output", "cat", "--no-pager"],
-    );
+    let arguments = ["--unit", "yepiao.service", "--lines", "10", "--output", "cat", "--no-pager"];
+    let log = machine::run("journalctl", &arguments);
     let fault = dialogue.lang.pick(
         "业票没有启动起来，原因见上面的日志。处理好以后，再运行 sudo yepiao setup；刚才的回答都还在",
         "Yepiao did not start; see the log above. Fix the problem and run sudo yepiao setup \

@@ -126,10 +126,8 @@ impl Machine {
             return Err(CommandError::new(fault));
         }
 
-        let root = root
-            .map(std::path::absolute)
-            .transpose()
-            .map_err(|error| CommandError(format!("--root: {error}")))?;
+        let root = root.map(std::path::absolute).transpose();
+        let root = root.map_err(|error| CommandError(format!("--root: {error}")))?;
         Ok(Self { root, lang })
     }
 

@@ -184,12 +184,9 @@ fn ask_certificate(
     let key = if chain.has_key() {
         Zeroizing::default()
     } else {
-        dialogue.ask(
-            "certificate-key",
-            ["私钥文件（.key）", "Key file (.key)"],
-            "",
-            |path| certificate::read_key(path, &chain, lang),
-        )?
+        let label = ["私钥文件（.key）", "Key file (.key)"];
+        dialogue
+            .ask("certificate-key", label, "", |path| certificate::read_key(path, &chain, lang))?
     };
 
     if !chain.is_trusted {
@@ -336,12 +333,8 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Co
     };
 
     let previous_answer = if saved_url.is_empty() { "" } else { stand_in };
-    let url = dialogue.ask(
-        "alert-url",
-        ["群机器人的网址", "Chat webhook URL"],
-        previous_answer,
-        parse,
-    )?;
+    let label = ["群机器人的网址", "Chat webhook URL"];
+    let url = dialogue.ask("alert-url", label, previous_answer, parse)?;
     plan.settings.set(ALERT_VARIABLE, &url);
     Ok(())
 }
@@ -355,6 +348,8 @@ fn print_summary(
         |variable| plan.settings.get_or(variable, dialogue.lang.pick("（没有）", "(none)"));
     let https = HTTPS_CHOICES.into_iter().find(|(word, _)| *word == setting(HTTPS_VARIABLE));
     let has_alert_url = !plan.settings.get(ALERT_VARIABLE).is_empty();
+    let webhook =
+        if has_alert_url { dialogue.pick(ALERT_URL_IS_SET) } else { setting(ALERT_VARIABLE) };
     let rows = [
         (["网址", "address"], setting("YEPIAO_PUBLIC_URL")),
         (["证书", "certificate"], https.map_or("", |(_, words)| dialogue.pick(words))),
@@ -364,10 +359,7 @@ fn print_summary(
         (["公安备案号", "police number"], setting("YEPIAO_POLICE_NUMBER")),
         (["短信", "SMS"], dialogue.pick(provider)),
         (["备份文件夹", "backups"], setting("YEPIAO_BACKUP_DIR")),
-        (
-            ["群机器人", "chat webhook"],
-            if has_alert_url { dialogue.pick(ALERT_URL_IS_SET) } else { setting(ALERT_VARIABLE) },
-        ),
+        (["群机器人", "chat webhook"], webhook),
     ];
 
     let lines = rows.map(|(label, value)| {

@@ -27,10 +27,8 @@ impl SettingsFile {
     /// Returns a variable's value, or an empty string if it is unset. If it is set more than once,
     /// the last value wins.
     pub(super) fn get(&self, name: &str) -> &str {
-        self.variables()
-            .filter(|(variable_name, _)| *variable_name == name)
-            .last()
-            .map_or("", |(_, value)| value)
+        let assignments = self.variables().filter(|(variable_name, _)| *variable_name == name);
+        assignments.last().map_or("", |(_, value)| value)
     }
 
     /// Like [`Self::get`], but returns `default` if the value is empty.
@@ -50,11 +48,8 @@ impl SettingsFile {
             |line: &str| parse_line(line).is_some_and(|(variable_name, _)| variable_name == name);
         let example =
             self.0.iter().position(|line| line.strip_prefix('#').is_some_and(sets_variable));
-        let place = self
-            .0
-            .iter()
-            .position(|line| sets_variable(line))
-            .or(example.map(|index| index.saturating_add(1)));
+        let existing = self.0.iter().position(|line| sets_variable(line));
+        let place = existing.or(example.map(|index| index.saturating_add(1)));
 
         self.0.retain(|line| !sets_variable(line));
         if !value.is_empty() {

@@ -45,11 +45,8 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<Text,
     ])?;
     loop {
         let previous_provider = find_provider(&plan.settings);
-        let word = dialogue.choose(
-            "sms-provider",
-            &PROVIDER_CHOICES,
-            previous_provider.map_or("later", Provider::as_str),
-        )?;
+        let previous_answer = previous_provider.map_or("later", Provider::as_str);
+        let word = dialogue.choose("sms-provider", &PROVIDER_CHOICES, previous_answer)?;
         let Some(provider) = Provider::parse(word) else {
             for variable in ["YEPIAO_SMS_PROVIDER", "YEPIAO_SMS_URL", "YEPIAO_SMS_TEMPLATE_IDS"] {
                 plan.settings.set(variable, "");
@@ -75,12 +72,9 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<Text,
             Err(fault) => return Err(fault),
         };
 
-        if is_good
-            || !dialogue.confirm(
-                ["重新填写短信的设置？y 是，n 先这样", "Enter the SMS settings again? y or n"],
-                false,
-            )?
-        {
+        let question =
+            ["重新填写短信的设置？y 是，n 先这样", "Enter the SMS settings again? y or n"];
+        if is_good || !dialogue.confirm(question, false)? {
             return Ok(provider.labels());
         }
     }
@@ -118,10 +112,9 @@ fn ask_provider_settings(
         ("sms-endpoint", "YEPIAO_SMS_ENDPOINT"),
     ] {
         if dialogue.flag(flag).is_some() {
-            plan.settings.set(
-                variable,
-                &dialogue.ask(flag, [flag; 2], "", |answer| typed::parse_token(answer, lang))?,
-            );
+            let value =
+                dialogue.ask(flag, [flag; 2], "", |answer| typed::parse_token(answer, lang))?;
+            plan.settings.set(variable, &value);
         }
     }
 
@@ -218,10 +211,8 @@ fn ask_keys(
         };
         [read_key(dialogue, id)?, read_key(dialogue, secret)?]
     } else {
-        return Err(CommandError(format!(
-            "--sms-keys-file: {}",
-            lang.pick("少了短信公司的密钥", "the provider's keys are missing")
-        )));
+        let fault = lang.pick("少了短信公司的密钥", "the provider's keys are missing");
+        return Err(CommandError(format!("--sms-keys-file: {fault}")));
     };
 
     plan.secrets = replace_keys(&plan.secrets, &id, &secret);
@@ -318,17 +309,15 @@ fn ask_signature(
     })?;
 
     let previous_answer = plan.settings.get("YEPIAO_SMS_SIGNATURE");
-    let name =
-        dialogue.ask("sms-signature", ["短信签名", "Signature"], previous_answer, |answer| {
-            let name = typed::parse_text(
-                typed::remove_spaces(answer).trim_matches(['【', '】', '[', ']']),
-                dialogue.lang,
-            )?;
-            if (2..=12).contains(&name.chars().count()) {
-                return Ok(name);
-            }
-            Err(CommandError(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
-        })?;
+    let label = ["短信签名", "Signature"];
+    let name = dialogue.ask("sms-signature", label, previous_answer, |answer| {
+        let answer = typed::remove_spaces(answer);
+        let name = typed::parse_text(answer.trim_matches(['【', '】', '[', ']']), dialogue.lang)?;
+        if (2..=12).contains(&name.chars().count()) {
+            return Ok(name);
+        }
+        Err(CommandError(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
+    })?;
 
     // This is only a warning, because a signature that was approved under older rules still works.
     if let Some(fault) = signature::find_fault(&name).filter(|_| !provider.is_codes_only()) {
@@ -362,28 +351,22 @@ fn ask_template_ids(
             .split(',')
             .find_map(|entry| entry.strip_prefix(name)?.strip_prefix('='))
             .unwrap_or_default();
-        let id = dialogue.ask(
-            "sms-template-ids",
-            ["模板编号", "Template ID"],
-            previous_answer,
-            |answer| {
-                let id = typed::remove_spaces(answer).to_uppercase();
-                let (prefix, example) = if provider == Provider::Aliyun {
-                    ("SMS_", "SMS_123456789")
-                } else {
-                    ("", "100001")
-                };
-                let digits = id.strip_prefix(prefix).unwrap_or(&id);
-                match digits.bytes().all(|byte| byte.is_ascii_digit()) {
-                    true if digits.is_empty() => Ok(String::new()),
-                    true => Ok(format!("{prefix}{digits}")),
-                    false => Err(CommandError(format!(
-                        "{}{example}",
-                        lang.pick("模板编号应当像 ", "the ID should look like ")
-                    ))),
-                }
-            },
-        )?;
+        let label = ["模板编号", "Template ID"];
+        let id = dialogue.ask("sms-template-ids", label, previous_answer, |answer| {
+            let id = typed::remove_spaces(answer).to_uppercase();
+            let (prefix, example) = if provider == Provider::Aliyun {
+                ("SMS_", "SMS_123456789")
+            } else {
+                ("", "100001")
+            };
+            let digits = id.strip_prefix(prefix).unwrap_or(&id);
+            let advice = lang.pick("模板编号应当像 ", "the ID should look like ");
+            match digits.bytes().all(|byte| byte.is_ascii_digit()) {
+                true if digits.is_empty() => Ok(String::new()),
+                true => Ok(format!("{prefix}{digits}")),
+                false => Err(CommandError(format!("{advice}{example}"))),
+            }
+        })?;
         Ok::<_, CommandError>((!id.is_empty()).then(|| format!("{name}={id}")))
     };
 
@@ -432,11 +415,8 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, C
         url: Some(value("YEPIAO_SMS_URL")).filter(|url| !url.is_empty()),
         signature: value("YEPIAO_SMS_SIGNATURE"),
     };
-    let sender = SmsSender::open(
-        &sms,
-        &Keys::Text(plan.secrets.clone()),
-        plan.settings.get("YEPIAO_PUBLIC_URL"),
-    );
+    let keys = Keys::Text(plan.secrets.clone());
+    let sender = SmsSender::open(&sms, &keys, plan.settings.get("YEPIAO_PUBLIC_URL"));
     let mut sender = sender.explain(dialogue.lang)?;
 
     let settings = ProviderSettings {

@@ -31,12 +31,8 @@ impl Domain {
     /// Parses a domain name, or extracts it from a full URL.
     pub(super) fn parse(typed_text: &str, lang: Language) -> Result<Self, CommandError> {
         let text = remove_spaces(typed_text).to_lowercase();
-        let host = text
-            .split_once("//")
-            .map_or(text.as_str(), |(_, rest)| rest)
-            .split(['/', '?', '#'])
-            .next()
-            .unwrap_or_default();
+        let without_scheme = text.split_once("//").map_or(text.as_str(), |(_, rest)| rest);
+        let host = without_scheme.split(['/', '?', '#']).next().unwrap_or_default();
         let (name, port) = host.split_once(':').unwrap_or((host, "443"));
         let name = name.trim_end_matches('.');
 
@@ -106,10 +102,8 @@ pub(super) fn parse_filing_number(
     typed_text: &str,
     lang: Language,
 ) -> Result<String, CommandError> {
-    parse_text(
-        &remove_spaces(typed_text).rsplit(':').next().unwrap_or_default().to_uppercase(),
-        lang,
-    )
+    let text = remove_spaces(typed_text);
+    parse_text(&text.rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
 }
 
 /// Parses an id or a URL. Allows only visible ASCII characters, except quotes and backslashes.

@@ -81,11 +81,8 @@ pub(super) fn decrypt<W: io::Write>(
     let statement = Statement::new(phi, sheet, events);
 
     let sign = |(owner, x): &(u32, Zeroizing<Scalar>)| {
-        statement.sign(
-            *owner,
-            x,
-            &Zeroizing::new(Scalar::random(&mut source.of("signature", *owner))),
-        )
+        let nonce = Zeroizing::new(Scalar::random(&mut source.of("signature", *owner)));
+        statement.sign(*owner, x, &nonce)
     };
     let closing =
         Closing::new(&statement, poll.trustees.quorum.iter().map(sign).collect()).to_bytes()?;

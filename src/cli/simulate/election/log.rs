@@ -70,10 +70,9 @@ impl Log {
             VoteEvent::Cast { voter, .. } => (voter, Channel::Electronic),
             VoteEvent::Paper { voter } => (voter, Channel::Paper),
             VoteEvent::Void { voter } => {
-                let voided = *self
-                    .first
-                    .get(&voter)
-                    .ok_or_else(|| SimulationError::own("no ballot to take out"))?;
+                let first_ballot = self.first.get(&voter);
+                let voided =
+                    *first_ballot.ok_or_else(|| SimulationError::own("no ballot to take out"))?;
                 let reason = "本人说没有投过".to_owned();
                 let authority = "筹备组组长".to_owned();
                 return self.append(time, Entry::Void { voided, reason, authority }).map(drop);
@@ -90,16 +89,13 @@ impl Log {
 
         let is_witnessed = channel != Channel::Electronic;
         let serial = format!("S{voter:07}");
+        let serial_key = Source(self.source).bytes("serials");
         self.lines.push(Line {
             index,
             channel,
             level: if is_witnessed { Identification::Witness } else { Identification::Sms },
             time: minute(time),
-            serial_digest: serial_digest(
-                &Source(self.source).bytes("serials"),
-                poll.election.phi(),
-                &serial,
-            ),
+            serial_digest: serial_digest(&serial_key, poll.election.phi(), &serial),
             attested_by: if is_witnessed { vec!["网格长甲".to_owned()] } else { Vec::new() },
             approvals: Approvals::default(),
         });
@@ -132,10 +128,9 @@ impl Log {
 
     fn read_history(&self, poll: &Poll) -> History {
         let mut replay = start_replay(poll);
-        self.leaves
-            .trim_ascii_end()
-            .split(|byte| *byte == b'\n')
-            .for_each(|leaf| replay.read(leaf));
+        for leaf in self.leaves.trim_ascii_end().split(|byte| *byte == b'\n') {
+            replay.read(leaf);
+        }
         replay.finish()
     }
 }

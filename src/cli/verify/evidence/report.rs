@@ -103,10 +103,8 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         add_board(sheet, board);
         // Omit the entry's text for a consultation, because it would repeat the report's figures.
         if let (Some(entry), None) = (&board.entry, &evidence.list) {
-            let text = printable(
-                &entry.text.split_whitespace().collect::<Vec<_>>().join(" "),
-                MAX_QUOTE_LEN,
-            );
+            let one_line = entry.text.split_whitespace().collect::<Vec<_>>().join(" ");
+            let text = printable(&one_line, MAX_QUOTE_LEN);
             sheet.notes.push(
                 lang.select([format!("公告正文：“{text}”"), format!("The post says: “{text}”")]),
             );
@@ -321,11 +319,8 @@ fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
 fn add_consultation(sheet: &mut Sheet, list: &CheckedList) {
     let lang = sheet.lang;
     let end = &list.end;
-    let title =
-        list.wording.as_ref().map_or(
-            lang.pick("（文件里没有标题）", "(title not in the file)"),
-            |wording| wording.title.as_str(),
-        );
+    let untitled = lang.pick("（文件里没有标题）", "(title not in the file)");
+    let title = list.wording.as_ref().map_or(untitled, |wording| wording.title.as_str());
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
 
     let count = list.hashes.len();
@@ -452,10 +447,8 @@ fn list_answer_rows(list: &CheckedList, totals: &Totals, lang: Language) -> Vec<
 }
 
 fn name_option(list: &CheckedList, question: usize, option: usize, lang: Language) -> String {
-    let name = list
-        .wording
-        .as_ref()
-        .and_then(|wording| wording.questions.get(question)?.options.get(option));
+    let wording = list.wording.as_ref();
+    let name = wording.and_then(|wording| wording.questions.get(question)?.options.get(option));
     let number = option.saturating_add(1);
     name.map_or_else(
         || lang.select([format!("第 {number} 项"), format!("option {number}")]),

@@ -177,11 +177,8 @@ fn describe_responses(list: &CheckedList) -> Vec<Warning> {
 
 fn describe_signatures(list: &CheckedList) -> Vec<Warning> {
     let Some(statuses) = &list.statuses else { return Vec::new() };
-    let signatures: Vec<&LineLeaf> = list
-        .lines
-        .iter()
-        .filter(|line| statuses.get(&line.number) == Some(&Status::Counts))
-        .collect();
+    let counts = |line: &&LineLeaf| statuses.get(&line.number) == Some(&Status::Counts);
+    let signatures: Vec<&LineLeaf> = list.lines.iter().filter(counts).collect();
 
     let all = signatures.len();
     let by_phone = signatures.iter().filter(|line| line.way == Way::Phone).count();
@@ -221,14 +218,11 @@ fn describe_roll_changes(changes: ElectorateChanges) -> Vec<Warning> {
         changes;
 
     let correction = if removed == Weight::ZERO && added == Weight::ZERO {
-        Warning::counting(
-            "roll_corrected",
-            roll_versions,
-            [
-                "次名册更正是发布以后作的，最后的人数和面积没有变。",
-                "Roll corrections after publication that left the totals unchanged",
-            ],
-        )
+        let text = [
+            "次名册更正是发布以后作的，最后的人数和面积没有变。",
+            "Roll corrections after publication that left the totals unchanged",
+        ];
+        Warning::counting("roll_corrected", roll_versions, text)
     } else {
         let removed_area = SquareMetres(removed.area);
         let added_area = SquareMetres(added.area);
@@ -245,24 +239,16 @@ fn describe_roll_changes(changes: ElectorateChanges) -> Vec<Warning> {
         Some(Warning::new("roll_changed", text))
     };
 
+    let names_text = [
+        "户在发布以后改了姓名或共有人。",
+        "Voters whose names or co-owners changed after publication",
+    ];
+    let numbers_text =
+        ["户的手机号在发布以后被更改或补登。", "Voters whose phone number staff changed or added"];
     let warnings = [
         correction,
-        Warning::counting(
-            "names_changed",
-            renamed,
-            [
-                "户在发布以后改了姓名或共有人。",
-                "Voters whose names or co-owners changed after publication",
-            ],
-        ),
-        Warning::counting(
-            "numbers_changed",
-            numbers_changed,
-            [
-                "户的手机号在发布以后被更改或补登。",
-                "Voters whose phone number staff changed or added",
-            ],
-        ),
+        Warning::counting("names_changed", renamed, names_text),
+        Warning::counting("numbers_changed", numbers_changed, numbers_text),
     ];
     warnings.into_iter().flatten().collect()
 }
@@ -290,31 +276,25 @@ fn describe_earlier_changes(changes: EarlierChanges) -> Option<Warning> {
 
 fn describe_voters(list: &CheckedList, totals: &Totals) -> Vec<Warning> {
     let responses = u64::try_from(list.hashes.len()).unwrap_or(u64::MAX);
+    let changed = list.conduct.map_or(0, |conduct| conduct.changed_voters);
+    let without_response = totals.answered.people.saturating_sub(responses);
+
+    let changed_text = [
+        "户计票时的房屋、姓名或面积与答复时不同。",
+        "Voters whose flats, names or area changed after they responded",
+    ];
+    let without_response_text = [
+        "人没有单独的答复却被计入，请查名册的更正。",
+        "Voters counted without a response of their own",
+    ];
+    let lapsed_text = [
+        "人答复以后不在名册上了，没有计入。",
+        "Responses not counted because the owner left the roll",
+    ];
     let warnings = [
-        Warning::counting(
-            "voters_changed",
-            list.conduct.map_or(0, |conduct| conduct.changed_voters),
-            [
-                "户计票时的房屋、姓名或面积与答复时不同。",
-                "Voters whose flats, names or area changed after they responded",
-            ],
-        ),
-        Warning::counting(
-            "voters_without_response",
-            totals.answered.people.saturating_sub(responses),
-            [
-                "人没有单独的答复却被计入，请查名册的更正。",
-                "Voters counted without a response of their own",
-            ],
-        ),
-        Warning::counting(
-            "lapsed",
-            totals.lapsed,
-            [
-                "人答复以后不在名册上了，没有计入。",
-                "Responses not counted because the owner left the roll",
-            ],
-        ),
+        Warning::counting("voters_changed", changed, changed_text),
+        Warning::counting("voters_without_response", without_response, without_response_text),
+        Warning::counting("lapsed", totals.lapsed, lapsed_text),
     ];
     warnings.into_iter().flatten().collect()
 }

@@ -105,12 +105,8 @@ pub(in crate::cli) fn describe_losses(
     figures: Edition,
     lang: Language,
 ) -> Vec<String> {
-    record
-        .losses
-        .iter()
-        .map(|one| describe_loss(one, lang))
-        .chain(record.lost_votes.map(|votes| lost_votes(votes, figures, lang)))
-        .collect()
+    let losses = record.losses.iter().map(|one| describe_loss(one, lang));
+    losses.chain(record.lost_votes.map(|votes| lost_votes(votes, figures, lang))).collect()
 }
 
 /// Describes a loss of log entries and its effect on voters.

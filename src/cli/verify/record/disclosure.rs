@@ -27,11 +27,8 @@ pub(super) fn list_lines(
     lang: Language,
     is_wanted: impl Fn(&Line) -> bool,
 ) -> Vec<String> {
-    list_all(checked)
-        .into_iter()
-        .filter(is_wanted)
-        .map(|line| printable(&lang.select([line.zh, line.en]), MAX_LINE_CHARS))
-        .collect()
+    let lines = list_all(checked).into_iter().filter(is_wanted);
+    lines.map(|line| printable(&lang.select([line.zh, line.en]), MAX_LINE_CHARS)).collect()
 }
 
 pub(super) fn list_at_level(checked: &Checked, lang: Language, level: Level) -> Vec<String> {

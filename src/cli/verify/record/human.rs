@@ -159,12 +159,9 @@ impl RecordPage<'_> {
         let mut text = check(lang, status, title, &summary);
         let page = Page { lang, report: archive };
         for result in archive.checks.iter().filter(|result| is_failure(result.status)) {
-            let line = format!(
-                "{}{}{}",
-                name(result.check, lang),
-                lang.pick("：要求", ": required: "),
-                meaning(result.check, lang)
-            );
+            let required = lang.pick("：要求", ": required: ");
+            let line =
+                format!("{}{required}{}", name(result.check, lang), meaning(result.check, lang));
             text.push_str(&wrap_hanging("  ✗ ", &line));
             text.push_str(&page.findings(result));
         }
@@ -276,11 +273,9 @@ impl RecordPage<'_> {
         );
 
         let people = rows.iter().map(|(_, both)| both.people.to_string().len()).max().unwrap_or(0);
-        let area = rows
-            .iter()
-            .filter_map(|(_, both)| Some(both.format_area()?.chars().count()))
-            .max()
-            .unwrap_or(0);
+        let area_widths =
+            rows.iter().filter_map(|(_, both)| Some(both.format_area()?.chars().count()));
+        let area = area_widths.max().unwrap_or(0);
 
         let format_row = |(name, both): (String, Figure)| {
             let owners = lang.pick("人", "people");
@@ -340,11 +335,8 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
     let mut findings = Vec::new();
     if let Some(against) = checked.against {
         let holds = matches!(against, RecordComparison::Continues { .. });
-        findings.push(Finding::new(
-            status(holds),
-            lang.pick("旧文件比对", "Older copy"),
-            &describe_comparison(against, lang),
-        ));
+        let found = describe_comparison(against, lang);
+        findings.push(Finding::new(status(holds), lang.pick("旧文件比对", "Older copy"), &found));
     }
 
     if let Some(kept) = &checked.checkpoint {
@@ -374,11 +366,8 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
             Ok(continued) => describe_later_entries(continued, lang),
             Err(fault) => printable(&fault.say(lang), TEXT),
         };
-        findings.push(Finding::new(
-            status(outcome.is_ok()),
-            lang.pick("后来的记录", "Later entries"),
-            &found,
-        ));
+        let label = lang.pick("后来的记录", "Later entries");
+        findings.push(Finding::new(status(outcome.is_ok()), label, &found));
     }
 
     for (number, kept) in (1_usize..).zip(&checked.receipts) {

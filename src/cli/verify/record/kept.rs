@@ -133,11 +133,9 @@ impl KeptReceipt {
 
 /// Verifies the service's signature on a saved checkpoint.
 fn open_checkpoint(note: &Note, record: &AuditedRecord) -> Result<Checkpoint, CheckpointFault> {
-    let keys = record
-        .report
-        .opening
-        .as_ref()
-        .and_then(|opening| Some((opening.log_key().ok()?, opening.cosigner_keys().ok()?)));
+    let opening = record.report.opening.as_ref();
+    let keys =
+        opening.and_then(|opening| Some((opening.log_key().ok()?, opening.cosigner_keys().ok()?)));
     // The keys come from the opening, so no signature can be verified if it is unreadable.
     let (log, cosigners) = keys.ok_or(CheckpointFault::Form)?;
     let (checkpoint, _) = Checkpoint::open(note, &log, &cosigners)?;

@@ -124,13 +124,11 @@ impl<'r> ShownItem<'r> {
         };
 
         let ballots = item.turnout().both;
+        let options =
+            item.options().iter().map(|one| (one.name.as_str(), one.both.into())).collect();
         Self {
             title: item.title(),
-            options: item
-                .options()
-                .iter()
-                .map(|one| (one.name.as_str(), one.both.into()))
-                .collect(),
+            options,
             blank: ballots.blank.into(),
             invalid: ballots.invalid.into(),
             took_part,
@@ -169,13 +167,11 @@ impl<'r> ShownItem<'r> {
         };
 
         let ballots = item.turnout().both;
+        let options =
+            item.options().iter().map(|one| (one.name.as_str(), one.both.into())).collect();
         Self {
             title: item.title(),
-            options: item
-                .options()
-                .iter()
-                .map(|one| (one.name.as_str(), one.both.into()))
-                .collect(),
+            options,
             blank: ballots.blank.into(),
             invalid: ballots.invalid.into(),
             took_part: Votes::from(took_part).most(),

@@ -99,14 +99,10 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
 
     let is_file_private = edition::is_restricted(&checked.record);
     let [[own_vote_zh, own_vote_en], _] = describe_credentials(&checked.record);
+    let election = report.archives.people.election.as_ref();
     Sheet {
         lang,
-        subject: report
-            .archives
-            .people
-            .election
-            .as_ref()
-            .map_or_default(|(parameters, _)| shorten(&parameters.name)),
+        subject: election.map_or_default(|(parameters, _)| shorten(&parameters.name)),
         verdict,
         headline: lang.select(headline).to_owned(),
         caveat,
@@ -251,39 +247,30 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
              is counted twice."
         ),
     ]);
+    let files = lang.pick(
+        "选举档案齐全，每个文件都与清单相符。",
+        "The record is complete, and each file matches the manifest.",
+    );
+    let setup = lang.pick(
+        "名册、事项、规则和钥匙保管人，都在投票前锁定。",
+        "The roll, agenda, rules and trustees were locked before voting.",
+    );
+    let count = match report.edition {
+        Edition::Full => lang.pick(
+            "解密证明和签名有效；人数、面积按民法典第二百七十八条重算。",
+            "Proofs and signatures are valid; people and area were recounted.",
+        ),
+        Edition::Public => lang.pick(
+            "解密证明和签名有效；人数已重算，与面积的结论不矛盾。",
+            "Proofs and signatures are valid; people were recounted, and fit the verdict \
+             on area.",
+        ),
+    };
     let groups = [
-        (
-            RecordCheck::Container..=RecordCheck::Manifest,
-            lang.pick("文件", "Files"),
-            lang.pick(
-                "选举档案齐全，每个文件都与清单相符。",
-                "The record is complete, and each file matches the manifest.",
-            ),
-        ),
-        (
-            RecordCheck::Rules..=RecordCheck::Threshold,
-            lang.pick("约定", "Setup"),
-            lang.pick(
-                "名册、事项、规则和钥匙保管人，都在投票前锁定。",
-                "The roll, agenda, rules and trustees were locked before voting.",
-            ),
-        ),
+        (RecordCheck::Container..=RecordCheck::Manifest, lang.pick("文件", "Files"), files),
+        (RecordCheck::Rules..=RecordCheck::Threshold, lang.pick("约定", "Setup"), setup),
         (RecordCheck::Log..=RecordCheck::Turnout, lang.pick("选票", "Ballots"), ballots.as_str()),
-        (
-            RecordCheck::Closing..=RecordCheck::Certificate,
-            lang.pick("计票", "Count"),
-            match report.edition {
-                Edition::Full => lang.pick(
-                    "解密证明和签名有效；人数、面积按民法典第二百七十八条重算。",
-                    "Proofs and signatures are valid; people and area were recounted.",
-                ),
-                Edition::Public => lang.pick(
-                    "解密证明和签名有效；人数已重算，与面积的结论不矛盾。",
-                    "Proofs and signatures are valid; people were recounted, and fit the verdict \
-                     on area.",
-                ),
-            },
-        ),
+        (RecordCheck::Closing..=RecordCheck::Certificate, lang.pick("计票", "Count"), count),
     ];
 
     let mut findings = Vec::new();
