@@ -219,11 +219,8 @@ impl Accounts {
 
 /// The last accounts that end before a period begins.
 fn find_previous(posted: &[(Window, Accounts)], period: Window) -> Option<(Window, Accounts)> {
-    posted
-        .iter()
-        .copied()
-        .filter(|(other, _)| other.until < period.from)
-        .max_by_key(|(other, _)| other.until)
+    let earlier = posted.iter().copied().filter(|(other, _)| other.until < period.from);
+    earlier.max_by_key(|(other, _)| other.until)
 }
 
 impl AccountsError {

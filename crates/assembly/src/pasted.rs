@@ -30,12 +30,8 @@ pub(crate) fn is_private(character: char) -> bool {
 /// Trims multi-line text, converting line breaks to line feeds and tabs to spaces.
 #[cfg(feature = "service")]
 pub fn clean_text(text: &str) -> String {
-    text.replace("\r\n", "\n")
-        .chars()
-        .filter_map(clean_character)
-        .collect::<String>()
-        .trim()
-        .to_owned()
+    let cleaned: String = text.replace("\r\n", "\n").chars().filter_map(clean_character).collect();
+    cleaned.trim().to_owned()
 }
 
 /// The start of the editing hint in earlier releases' templates. Copies of them still contain it.
@@ -57,13 +53,9 @@ pub fn clean_document(text: &str) -> String {
         (cleaned == line || !cleaned.trim().is_empty()).then_some(cleaned)
     };
 
-    clean_text(text)
-        .split('\n')
-        .filter_map(remove_hints)
-        .collect::<Vec<_>>()
-        .join("\n")
-        .trim()
-        .to_owned()
+    let cleaned = clean_text(text);
+    let lines: Vec<_> = cleaned.split('\n').filter_map(remove_hints).collect();
+    lines.join("\n").trim().to_owned()
 }
 
 /// Like [`clean_text`], but returns a single line.

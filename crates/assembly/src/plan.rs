@@ -118,11 +118,8 @@ pub struct Planner<'r> {
 
 /// Adds calendar days to a date.
 pub fn add_days(day: Date, days: i64) -> Result<Date, CalendarFault> {
-    Span::new()
-        .try_days(days)
-        .and_then(|span| day.checked_add(span))
-        .ok()
-        .ok_or(CalendarFault::OutOfRange)
+    let sum = Span::new().try_days(days).and_then(|span| day.checked_add(span));
+    sum.ok().ok_or(CalendarFault::OutOfRange)
 }
 
 /// Finds a holiday of at least `days` days that overlaps the period from `first` to `last`.
@@ -293,11 +290,8 @@ impl<'r> Planner<'r> {
         let shorter = (MIN_VOTING_DAYS..=days)
             .rev()
             .filter_map(|days| self.voting(earliest.min(first), days).ok());
-        Ok([usual]
-            .into_iter()
-            .chain(shorter)
-            .find(|voting| voting.closes <= limit)
-            .unwrap_or(usual))
+        let mut choices = [usual].into_iter().chain(shorter);
+        Ok(choices.find(|voting| voting.closes <= limit).unwrap_or(usual))
     }
 
     /// Moves a voting period to the day after the week-long holiday that it overlaps. Returns `None`
@@ -355,12 +349,8 @@ impl<'r> Planner<'r> {
             Some((opens, closes)) => Voting { opens, closes },
             None => self.propose_voting(announced, history)?,
         };
-        plan.add(
-            Phase::Announced,
-            announced,
-            Some(self.post_meeting_by(opens)?.max(announced)),
-            None,
-        );
+        let announce_by = self.post_meeting_by(opens)?.max(announced);
+        plan.add(Phase::Announced, announced, Some(announce_by), None);
 
         let last = calendar.date_at(closes.saturating_sub(1))?;
         plan.earliest = calendar.date_at(opens)?;
@@ -376,12 +366,8 @@ impl<'r> Planner<'r> {
         let in_force = plan.begin(Phase::Final);
         plan.add(Phase::Final, in_force, None, None);
         plan.earliest = in_force;
-        plan.add(
-            Phase::Filed,
-            plan.begin(Phase::Filed),
-            None,
-            Some(self.last_day(counted, rules.filing_days.value)?),
-        );
+        let file_by = self.last_day(counted, rules.filing_days.value)?;
+        plan.add(Phase::Filed, plan.begin(Phase::Filed), None, Some(file_by));
 
         Ok(plan.stages)
     }
@@ -398,11 +384,8 @@ struct Draft<'p> {
 
 impl Draft<'_> {
     fn begin(&self, phase: Phase) -> Date {
-        self.history
-            .reached
-            .get(&phase)
-            .copied()
-            .unwrap_or_else(|| self.earliest.max(self.history.today))
+        let reached = self.history.reached.get(&phase).copied();
+        reached.unwrap_or_else(|| self.earliest.max(self.history.today))
     }
 
     fn is_over(&self, phase: Phase) -> bool {

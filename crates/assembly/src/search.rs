@@ -45,11 +45,9 @@ impl Search {
             !name.is_empty() && !name.contains(|character: char| character.is_ascii_digit())
         });
 
-        let whole = address::exact_addresses(&UnitAddress {
-            building: String::new(),
-            stair: String::new(),
-            room: words.to_owned(),
-        });
+        let as_room =
+            UnitAddress { building: String::new(), stair: String::new(), room: words.to_owned() };
+        let whole = address::exact_addresses(&as_room);
 
         let text = normalise(words);
         let text_in_digits = (text.chars().count() > 1).then(|| fold_for_search(words));

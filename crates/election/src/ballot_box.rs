@@ -47,12 +47,8 @@ pub struct BallotBox {
 impl BallotBox {
     /// Creates an empty box for an election with the given number of credentials.
     pub fn new(election: &Election, credentials: usize) -> Self {
-        let columns = election
-            .parameters()
-            .questions
-            .iter()
-            .map(Question::ciphertexts)
-            .fold(0, usize::saturating_add);
+        let widths = election.parameters().questions.iter().map(Question::ciphertexts);
+        let columns = widths.fold(0, usize::saturating_add);
         Self {
             latest: vec![None; credentials],
             sums: vec![WeightedSum::default(); columns],
@@ -105,11 +101,7 @@ impl BallotBox {
         self.settle();
         let totals: Vec<Ciphertext> = self.sums.par_iter().map(WeightedSum::total).collect();
         let mut rest = totals.into_iter();
-        election
-            .parameters()
-            .questions
-            .iter()
-            .map(|q| rest.by_ref().take(q.ciphertexts()).collect())
-            .collect()
+        let questions = &election.parameters().questions;
+        questions.iter().map(|q| rest.by_ref().take(q.ciphertexts()).collect()).collect()
     }
 }

@@ -174,11 +174,8 @@ impl<W: Write> Pair<W> {
 
         let ballot = Countable::from(checked);
         // The two lists have the same points in the same order.
-        let (position, _) = self
-            .people
-            .credentials
-            .find(&ballot.credential)
-            .ok_or(PairFault::NotListed(ballot.credential))?;
+        let listed = self.people.credentials.find(&ballot.credential);
+        let (position, _) = listed.ok_or(PairFault::NotListed(ballot.credential))?;
         if !self.ballots.insert(digest) {
             return Err(PairFault::Copy);
         }
@@ -243,11 +240,8 @@ impl<W: Write> Pair<W> {
         area: &PartialDecryption,
     ) -> Result<(), PairFault> {
         let number = u32::try_from(owner).map_err(|_| PairFault::Trustee(owner))?;
-        let key = self
-            .trustees
-            .owner(owner)
-            .and_then(|trustee| trustee.key.as_ref())
-            .ok_or(PairFault::Trustee(owner))?;
+        let key = self.trustees.owner(owner).and_then(|trustee| trustee.key.as_ref());
+        let key = key.ok_or(PairFault::Trustee(owner))?;
 
         let mut checked = Vec::with_capacity(2);
         for (side, share) in [(&self.people, people), (&self.area, area)] {

@@ -151,12 +151,8 @@ impl Election {
         }
 
         let fingerprint = Digest::of(bytes);
-        Ok(Self {
-            parameters,
-            fingerprint,
-            phi: fingerprint.to_base64(),
-            public_key: PublicBase::new(public_key),
-        })
+        let phi = fingerprint.to_base64();
+        Ok(Self { parameters, fingerprint, phi, public_key: PublicBase::new(public_key) })
     }
 
     /// The election's JSON.

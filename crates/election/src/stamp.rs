@@ -83,11 +83,8 @@ impl Stamp {
         let mut signed_data = response.take(SEQUENCE)?.into_content(SIGNED_DATA)?.take(SEQUENCE)?;
         signed_data.take(INTEGER)?;
         signed_data.take(SET)?;
-        let mut info = signed_data
-            .take(SEQUENCE)?
-            .into_content(TST_INFO)?
-            .take(OCTET_STRING)?
-            .take(SEQUENCE)?;
+        let mut content = signed_data.take(SEQUENCE)?.into_content(TST_INFO)?;
+        let mut info = content.take(OCTET_STRING)?.take(SEQUENCE)?;
 
         // Skip the version and the authority's policy.
         info.take(INTEGER)?;

@@ -298,11 +298,9 @@ impl Parser {
     /// Adds the next owner's key and checks its proof of knowledge.
     fn key(&mut self, key: &TrusteeKey) -> Option<Point> {
         let owner = self.next_owner();
-        let point = key
-            .public_key
-            .decode()
-            .map_err(|fault| self.faults.push(TrusteesFault::Key { owner, fault }))
-            .ok();
+        let decoded = key.public_key.decode();
+        let point =
+            decoded.map_err(|fault| self.faults.push(TrusteesFault::Key { owner, fault })).ok();
         if let Some(point) = &point {
             if point.is_identity() {
                 self.faults.push(TrusteesFault::Identity { owner });

@@ -50,12 +50,8 @@ impl Course {
         let mut next = Self { last: at, ..self.clone() };
         // Date the waiver after the announcement, to distinguish it from one made while announcing.
         let at = at.max(announced.at.saturating_add(1));
-        next.overrides.push(Override {
-            period: LegalPeriod::Notice,
-            due,
-            at,
-            reason: validate_reason(reason)?,
-        });
+        let reason = validate_reason(reason)?;
+        next.overrides.push(Override { period: LegalPeriod::Notice, due, at, reason });
         Ok(next)
     }
 }
@@ -142,11 +138,8 @@ impl Step<'_> {
 
         if left.saturating_add(HOUR_MS) < minimum && !short_outage {
             let refusal = CourseRefusal::VoteWindow { min: window.min, max: window.max };
-            self.waive(
-                LegalPeriod::VoteWindow,
-                Some(self.act.at.saturating_add(minimum)),
-                refusal,
-            )?;
+            let due = self.act.at.saturating_add(minimum);
+            self.waive(LegalPeriod::VoteWindow, Some(due), refusal)?;
         }
         Ok(())
     }

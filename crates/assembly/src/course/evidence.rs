@@ -39,11 +39,8 @@ impl Course {
     ) -> Result<Vec<Override>, CourseRefusal> {
         let reasons = LegalPeriod::ALL.map(|period| (period, "?".to_owned())).into();
         let act = Act { override_reason: None, ..act.clone() };
-        let next = self.apply(
-            &act,
-            &PeriodEvidence { notices: evidence.notices.clone(), reasons },
-            rules,
-        )?;
+        let with_reasons = PeriodEvidence { notices: evidence.notices.clone(), reasons };
+        let next = self.apply(&act, &with_reasons, rules)?;
         Ok(next.overrides().get(self.overrides().len()..).unwrap_or_default().to_vec())
     }
 }

@@ -396,12 +396,8 @@ impl Step<'_> {
         due: Option<i64>,
         reason: &str,
     ) -> Result<(), CourseRefusal> {
-        self.next.overrides.push(Override {
-            period,
-            due,
-            at: self.act.at,
-            reason: validate_reason(reason)?,
-        });
+        let reason = validate_reason(reason)?;
+        self.next.overrides.push(Override { period, due, at: self.act.at, reason });
         Ok(())
     }
 

@@ -57,11 +57,8 @@ impl Course {
                 && concerns_voting_dates(refusal))
             {
                 let until = (act.at > before).then_some(act.at);
-                obstacles.push(Obstacle {
-                    refusal,
-                    until,
-                    can_be_set_aside: refusal.is_about_a_period(),
-                });
+                let can_be_set_aside = refusal.is_about_a_period();
+                obstacles.push(Obstacle { refusal, until, can_be_set_aside });
             }
             if !removed {
                 break;

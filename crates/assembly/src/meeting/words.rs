@@ -77,12 +77,11 @@ pub fn report(
     if minutes.members.iter().any(is_absent) {
         lines.push(format!("缺席：{}。", list_names(minutes, is_absent)));
     }
-    lines.extend(
-        minutes
-            .members
-            .iter()
-            .filter_map(|member| Some(explain_departure(minutes, member, find_departure(member)?))),
-    );
+    for member in &minutes.members {
+        if let Some(day) = find_departure(member) {
+            lines.push(explain_departure(minutes, member, day));
+        }
+    }
 
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("{number}. {}", resolution.text));
@@ -186,11 +185,7 @@ pub fn list_votes(minutes: &Minutes, resolution: &Resolution) -> String {
 }
 
 pub fn list_names(minutes: &Minutes, is_meant: impl Fn(&Attendee) -> bool) -> String {
-    let names: Vec<&str> = minutes
-        .members
-        .iter()
-        .filter(|member| is_meant(member))
-        .map(|member| member.name.as_str())
-        .collect();
+    let meant = minutes.members.iter().filter(|member| is_meant(member));
+    let names: Vec<&str> = meant.map(|member| member.name.as_str()).collect();
     if names.is_empty() { "无".to_owned() } else { names.join("、") }
 }

@@ -376,13 +376,9 @@ impl TemplateSet {
             Kind::Trial => (PHONE_REACHED, Vec::new()),
         };
 
-        Some((
-            text,
-            pairs
-                .into_iter()
-                .map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned())))
-                .collect(),
-        ))
+        let to_owned =
+            |(name, value): (&str, &str)| (name.to_owned(), Zeroizing::new(value.to_owned()));
+        Some((text, pairs.into_iter().map(to_owned).collect()))
     }
 }
 

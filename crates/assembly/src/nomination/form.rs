@@ -208,11 +208,9 @@ impl Form {
             ("resume", check_text(&self.resume, MAX_TEXT_CHARS)),
             ("plans", check_text(&self.plans, MAX_TEXT_CHARS)),
         ];
-        lacks.extend(
-            texts
-                .into_iter()
-                .filter_map(|(field, checked)| checked.err().map(|fault| Lack::Text(field, fault))),
-        );
+        for (field, checked) in texts {
+            lacks.extend(checked.err().map(|fault| Lack::Text(field, fault)));
+        }
 
         if !(1..=12).contains(&self.birth.month)
             || !(0..130).contains(&on.year().saturating_sub(self.birth.year))
@@ -225,13 +223,8 @@ impl Form {
             lacks.push(Lack::NotOnRoll);
         }
 
-        lacks.extend(
-            self.statements
-                .all()
-                .into_iter()
-                .filter(|(_, answer)| answer.is_none())
-                .map(|(name, _)| Lack::Statement(name)),
-        );
+        let unanswered = self.statements.all().into_iter().filter(|(_, answer)| answer.is_none());
+        lacks.extend(unanswered.map(|(name, _)| Lack::Statement(name)));
         if !self.pledged {
             lacks.push(Lack::Pledge);
         }

@@ -90,11 +90,8 @@ fn parse_articles(source: &str) -> Vec<(&str, u8)> {
 /// Formats a number in Chinese numerals (`三十七`), or in digits from 100 up.
 fn format_numeral(number: u8) -> String {
     let digit = |value: u8| {
-        "一二三四五六七八九"
-            .chars()
-            .zip(1..)
-            .find(|(_, known)| *known == value)
-            .map(|(digit, _)| digit)
+        let mut digits = "一二三四五六七八九".chars().zip(1..);
+        digits.find(|(_, known)| *known == value).map(|(digit, _)| digit)
     };
     let tens = number.div_euclid(10);
     let ones = number.rem_euclid(10);

@@ -63,15 +63,8 @@ pub fn draft(kind: Kind, facts: &Facts<'_>, known: &Known) -> Option<Notice> {
         return None;
     }
 
-    Some(Notice {
-        version: 1,
-        poll: facts.poll.to_owned(),
-        kind,
-        window,
-        parts: kind.parts().into_iter().map(text).collect(),
-        names,
-        corrects,
-    })
+    let parts = kind.parts().into_iter().map(text).collect();
+    Some(Notice { version: 1, poll: facts.poll.to_owned(), kind, window, parts, names, corrects })
 }
 
 /// The digests that this kind of notice must include, or `None` if its document does not exist yet.
@@ -162,11 +155,9 @@ fn draft_part(
             // The part on how to vote says who sees a signed ballot.
             let secrecy =
                 if known.ballot == BallotKind::Secret { WHO_SEES_EXACT_AREAS } else { "" };
-            format!(
-                "{}{ranking}{}{secrecy}",
-                describe_counting_by_number(facts.package),
-                describe_run_off(facts.package, facts.rules)
-            )
+            let counting = describe_counting_by_number(facts.package);
+            let run_off = describe_run_off(facts.package, facts.rules);
+            format!("{counting}{ranking}{run_off}{secrecy}")
         }
         Part::CountingRules if kind == Kind::Result => {
             let least = find_election(facts.package)
@@ -209,22 +200,20 @@ fn describe_subject(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
         ),
         Kind::DraftRules => format!("{}（草案）现公开征求意见，全文见附件。", list_drafts(package)),
         Kind::CandidateMethod => format!("业主委员会候选人的产生办法如下：{GAP}"),
-        Kind::CallForCandidates => find_election(package).map_or_else(
-            || GAP.into(),
-            |item| {
-                let reason =
-                    if item.scope == Scope::Vacancies { "有空缺，现在补选，" } else { "" };
-                let copied = if known.has_copied_nominations {
-                    "上一次的报名仍然有效，不用重报；不再参选的，请退出。"
-                } else {
-                    ""
-                };
-                format!(
-                    "业主委员会委员{reason}{}。业主可以自荐，也可以由其他业主推荐并经本人同意。{copied}\n{CONDITIONS}{convener}据此审查。",
-                    format_seats(item)
-                )
-            },
-        ),
+        Kind::CallForCandidates => {
+            let Some(item) = find_election(package) else { return GAP.into() };
+            let reason =
+                if item.scope == Scope::Vacancies { "有空缺，现在补选，" } else { "" };
+            let copied = if known.has_copied_nominations {
+                "上一次的报名仍然有效，不用重报；不再参选的，请退出。"
+            } else {
+                ""
+            };
+            format!(
+                "业主委员会委员{reason}{}。业主可以自荐，也可以由其他业主推荐并经本人同意。{copied}\n{CONDITIONS}{convener}据此审查。",
+                format_seats(item)
+            )
+        }
         Kind::Candidates => {
             format!(
                 "业主委员会候选人名单如下，次序就是选票上的次序。{}见附件。\n{}",
@@ -260,7 +249,9 @@ fn describe_subject(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
                 listed(&known.tellers)
             )
         }
-        Kind::Result => format!("业主大会“{}”的表决结果如下：{}", package.title, or_gap(&known.result)),
+        Kind::Result => {
+            format!("业主大会“{}”的表决结果如下：{}", package.title, or_gap(&known.result))
+        }
         Kind::FirstCommitteeMeeting => {
             format!("业主委员会召开首次会议，推选主任、副主任。会议内容：{GAP}")
         }
@@ -269,7 +260,8 @@ fn describe_subject(kind: Kind, facts: &Facts<'_>, known: &Known) -> String {
                 .filed
                 .and_then(|at| facts.rules.calendar.value.date_at(at).ok())
                 .map_or_else(|| GAP.into(), spoken);
-            let committee = if find_election(package).is_some() { "和业主委员会" } else { "" };
+            let committee =
+                if find_election(package).is_some() { "和业主委员会" } else { "" };
             format!("业主大会的决定{committee}已于{day}向{GAP}备案。")
         }
         Kind::Correction => facts.corrected.map_or_else(
@@ -308,17 +300,15 @@ fn describe_time(kind: Kind, facts: &Facts<'_>, window: Option<Window>) -> Strin
             format_end(announced.map(|meeting| meeting.closes)),
             format_end(course.extended().map(|extended| extended.until)),
         ),
-        Kind::Roll | Kind::Candidates | Kind::Result => window.map_or_else(
-            || format!("公示期：{GAP}。"),
-            |window| {
-                format!(
-                    "公示期：{} 至 {} 24:00。{}",
-                    spoken(window.from),
-                    spoken(window.until),
-                    describe_late_posting(kind, facts.rules)
-                )
-            },
-        ),
+        Kind::Roll | Kind::Candidates | Kind::Result => {
+            let Some(window) = window else { return format!("公示期：{GAP}。") };
+            let late_posting = describe_late_posting(kind, facts.rules);
+            format!(
+                "公示期：{} 至 {} 24:00。{late_posting}",
+                spoken(window.from),
+                spoken(window.until)
+            )
+        }
         Kind::Counting => {
             let ends = format_end(course.ends());
             // Counting starts when voting ends. If that is at midnight, staff must enter a later

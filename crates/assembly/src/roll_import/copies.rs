@@ -32,16 +32,9 @@ fn entries(draft: &Draft) -> impl Iterator<Item = (Key<'_>, Option<&Owner>)> {
     let owners = draft.owners.iter().map(Some).chain(draft.owners.is_empty().then_some(None));
     let unit = &draft.address;
     owners.map(move |owner| {
-        (
-            [
-                &*draft.part,
-                &unit.building,
-                &unit.stair,
-                unit.room.trim_start_matches('0'),
-                owner.map_or("", |owner| &owner.name),
-            ],
-            owner,
-        )
+        let room = unit.room.trim_start_matches('0');
+        let name = owner.map_or("", |owner| &owner.name);
+        ([&*draft.part, &unit.building, &unit.stair, room, name], owner)
     })
 }
 
@@ -59,14 +52,9 @@ impl Copies {
                 .first()
                 .and_then(|draft| layouts.get(draft.at.table))
                 .map(|layout| &layout.sheet);
-            (
-                Reverse((
-                    count(|owner| owner.identity.is_some()),
-                    placed,
-                    count(|owner| !owner.phones.is_empty()),
-                )),
-                sheet,
-            )
+            let identified = count(|owner| owner.identity.is_some());
+            let with_phones = count(|owner| !owner.phones.is_empty());
+            (Reverse((identified, placed, with_phones)), sheet)
         });
 
         let mut copies = Self::default();
@@ -82,12 +70,9 @@ impl Copies {
                 let twin = |key| {
                     known.get(&key).filter(|(first, _)| may_be_one_unit(layouts, first, draft))
                 };
-                shared.extend(
-                    entries(draft)
-                        .filter(|(_, owner)| owner.is_some())
-                        .find_map(|(key, _)| twin(key))
-                        .map(|(first, _)| first.at.table),
-                );
+                let mut owned = entries(draft).filter(|(_, owner)| owner.is_some());
+                shared
+                    .extend(owned.find_map(|(key, _)| twin(key)).map(|(first, _)| first.at.table));
                 if entries(draft).all(|(key, owner)| {
                     twin(key).is_some_and(|&(first, first_owner)| {
                         adds_nothing(first, first_owner, draft, owner, other_areas)

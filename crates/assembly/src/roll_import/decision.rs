@@ -140,11 +140,7 @@ impl<'a> DecisionsByRow<'a> {
                 used.get(&decision.at).is_some_and(|codes| codes.contains(code))
             }
         };
-        self.all
-            .iter()
-            .enumerate()
-            .filter(|(_, decision)| !is_used(decision))
-            .map(|(position, _)| position)
-            .collect()
+        let unused = self.all.iter().enumerate().filter(|(_, decision)| !is_used(decision));
+        unused.map(|(position, _)| position).collect()
     }
 }

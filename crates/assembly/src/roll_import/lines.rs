@@ -71,12 +71,9 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
         || filled_cells(Field::IdNumber).any(is_id_number);
 
     // Skip columns without a heading, because side notes can also contain examples.
-    let headed = layout
-        .columns
-        .iter()
-        .zip(&line.cells)
-        .enumerate()
-        .filter(|(index, (column, _))| *index == 0 || !column.heading.is_empty());
+    let in_columns = layout.columns.iter().zip(&line.cells).enumerate();
+    let headed =
+        in_columns.filter(|(index, (column, _))| *index == 0 || !column.heading.is_empty());
     if headed.into_iter().any(|(_, (column, cell))| marks_example(&cell.text, column.field)) {
         return LineKind::Example;
     }

@@ -27,24 +27,15 @@ pub(super) fn compare(drafts: &mut [Draft]) {
     names.retain(|_, names| names.len() > 1);
 
     for draft in drafts.iter_mut() {
-        let numbers = draft
-            .owners
-            .iter()
-            .filter_map(|owner| owner.identity.as_ref())
-            .map(|identity| identity.number.clone());
+        let identities = draft.owners.iter().filter_map(|owner| owner.identity.as_ref());
+        let numbers = identities.map(|identity| identity.number.clone());
         let Some(number) = numbers.into_iter().find(|number| names.contains_key(number)) else {
             continue;
         };
 
         let at = draft.at;
-        let others = rows
-            .get(&number)
-            .into_iter()
-            .flatten()
-            .copied()
-            .filter(|other| *other != at)
-            .take(OTHERS)
-            .collect();
+        let with_number = rows.get(&number).into_iter().flatten().copied();
+        let others = with_number.filter(|other| *other != at).take(OTHERS).collect();
         // This cannot be confirmed, because the roll allows only one name per ID number.
         draft.forbid_confirming(RowCode::TwoOwnersUnclear);
         let found = shown(Some(Field::IdNumber), &number);

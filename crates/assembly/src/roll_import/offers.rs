@@ -159,11 +159,8 @@ fn list_names(row: &OpenRow) -> Vec<String> {
 }
 
 fn offer_no_number(at: RowPosition) -> Offer {
-    Offer::new(
-        "no_number",
-        OfferKind::NoNumber,
-        vec![fix(at, Field::IdNumber, ""), confirm(at, RowCode::IdMissing)],
-    )
+    let decisions = vec![fix(at, Field::IdNumber, ""), confirm(at, RowCode::IdMissing)];
+    Offer::new("no_number", OfferKind::NoNumber, decisions)
 }
 
 fn offer_unknown_owner(at: RowPosition) -> Offer {
@@ -326,11 +323,8 @@ impl Preview {
             (RowCode::TwoOwnersUnclear, _) => {
                 let names = &row.doubts.other_names;
                 if !names.is_empty() && wait.column == Some(Field::Name) && self.may_rename(at) {
-                    let offer = Offer::new(
-                        "names",
-                        OfferKind::Names,
-                        vec![fix(at, Field::Name, names.join("、"))],
-                    );
+                    let decisions = vec![fix(at, Field::Name, names.join("、"))];
+                    let offer = Offer::new("names", OfferKind::Names, decisions);
                     offers.push(Offer { names: names.clone(), ..offer });
                 }
                 offers.extend(confirmed(OfferKind::Confirm));
@@ -357,11 +351,8 @@ impl Preview {
     }
 
     fn ask_about_outdated_rows(&self, cause: &Cause) -> Vec<Question> {
-        let current = self
-            .rows
-            .iter()
-            .map(|row| row.at)
-            .filter(|at| !self.list_reasons(*at).any(Waiting::is_outdated));
+        let positions = self.rows.iter().map(|row| row.at);
+        let current = positions.filter(|at| !self.list_reasons(*at).any(Waiting::is_outdated));
         let units = self.group_by_unit(current);
         let ask = |at: RowPosition| {
             let others = units.get(&self.find_row(at)?.unit).map_or_default(Vec::as_slice);
@@ -377,11 +368,8 @@ impl Preview {
             let still_true = offer_confirming(confirm(at, RowCode::OwnerPlaceholder));
             offers.push(Offer { names: list_names(self.open_row(at)?), ..still_true });
             offers.extend(others.is_empty().then(|| offer_leaving_out(at)));
-            Some(Question {
-                at,
-                rows: [at].into_iter().chain(others.iter().copied()).take(MAX_SHOWN).collect(),
-                offers,
-            })
+            let rows = [at].into_iter().chain(others.iter().copied()).take(MAX_SHOWN).collect();
+            Some(Question { at, rows, offers })
         };
         cause.rows.iter().copied().filter_map(ask).collect()
     }
@@ -416,14 +404,8 @@ impl Preview {
             let repeats = matches_remark && rows.len() == 2;
             let position = Some(position);
             let offer = Offer::new(id, OfferKind::KeepRow, decisions);
-            offers.push(Offer {
-                names: list_names(row),
-                position,
-                matches_remark,
-                reason,
-                repeats,
-                ..offer
-            });
+            let names = list_names(row);
+            offers.push(Offer { names, position, matches_remark, reason, repeats, ..offer });
         }
 
         let repeats = rows.len() <= MAX_SHOWN
@@ -443,11 +425,8 @@ impl Preview {
                     .iter()
                     .map(|at| fix(*at, Field::Area, SquareMetres(area).to_string()))
                     .chain(confirmed());
-                let offer = Offer::new(
-                    format!("together:{area}"),
-                    OfferKind::Together,
-                    decisions.collect(),
-                );
+                let key = format!("together:{area}");
+                let offer = Offer::new(key, OfferKind::Together, decisions.collect());
                 Offer { area: Some(area), repeats: false, ..offer }
             }));
         }
@@ -455,11 +434,8 @@ impl Preview {
         for (position, (dropped, row)) in
             rows.iter().enumerate().take(MAX_SHOWN).filter(|_| rows.len() > 2)
         {
-            let offer = Offer::new(
-                format!("drop:{position}"),
-                OfferKind::DropRow,
-                vec![leave_out(*dropped)],
-            );
+            let decisions = vec![leave_out(*dropped)];
+            let offer = Offer::new(format!("drop:{position}"), OfferKind::DropRow, decisions);
             offers.push(Offer {
                 names: list_names(row),
                 position: Some(position),
@@ -521,23 +497,14 @@ impl Preview {
         let mut offers = Vec::new();
         for (position, (name, _)) in people.iter().enumerate().filter(|_| people.len() > 1) {
             let names = vec![(*name).to_owned()];
-            let offer = Offer::new(
-                format!("number_of:{position}"),
-                OfferKind::NumberOf,
-                take_from_all_but(Some(*name)),
-            );
+            let decisions = take_from_all_but(Some(*name));
+            let offer = Offer::new(format!("number_of:{position}"), OfferKind::NumberOf, decisions);
             offers.push(Offer { names: names.clone(), ..offer });
             if may_be_one {
                 let others = rows.iter().filter(|(_, row)| list_names(row) != names);
                 let decisions = others.map(|(own, _)| fix(*own, Field::Name, *name)).collect();
-                offers.push(Offer {
-                    names,
-                    ..Offer::new(
-                        format!("same_person:{position}"),
-                        OfferKind::SamePerson,
-                        decisions,
-                    )
-                });
+                let key = format!("same_person:{position}");
+                offers.push(Offer { names, ..Offer::new(key, OfferKind::SamePerson, decisions) });
             }
         }
 

@@ -216,12 +216,8 @@ impl Preview {
     /// Notes on assumptions and skipped content, with warnings first.
     pub fn notes(&self) -> Vec<&Note> {
         let mut seen = BTreeSet::new();
-        let mut notes: Vec<&Note> = self
-            .layouts
-            .iter()
-            .flat_map(|layout| &layout.notes)
-            .filter(|note| seen.insert(*note))
-            .collect();
+        let all_notes = self.layouts.iter().flat_map(|layout| &layout.notes);
+        let mut notes: Vec<&Note> = all_notes.filter(|note| seen.insert(*note)).collect();
         notes.sort_by_key(|note| note.rank());
         notes
     }
@@ -252,11 +248,8 @@ impl Preview {
         let room = Some(text(Field::Room))
             .filter(|room| !room.is_empty())
             .unwrap_or_else(|| text(Field::Address));
-        Some(typed::address(&UnitAddress {
-            building: text(Field::Building),
-            stair: text(Field::Stair),
-            room,
-        }))
+        let unit = UnitAddress { building: text(Field::Building), stair: text(Field::Stair), room };
+        Some(typed::address(&unit))
     }
 }
 
@@ -296,13 +289,8 @@ fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Wait
         }
         for column in layout.columns.iter().filter(|column| column.field.is_none()) {
             let found = format!("{} {}", column.letter, column.heading).trim().to_owned();
-            waiting.push(Waiting {
-                at,
-                code: RowCode::ColumnUnknown,
-                column: None,
-                found,
-                others: Vec::new(),
-            });
+            let code = RowCode::ColumnUnknown;
+            waiting.push(Waiting { at, code, column: None, found, others: Vec::new() });
         }
     }
     waiting

@@ -100,12 +100,8 @@ fn question(wait: &Waiting) -> &'static str {
 /// The code of a row in the workbook: `R1-17-3fa91c`. Begins with a letter, so that no spreadsheet
 /// takes it for a date.
 fn format_row_code(at: RowPosition, file: &str) -> String {
-    format!(
-        "R{}-{}-{}",
-        at.table.saturating_add(1),
-        at.line,
-        file.get(..DIGEST_PREFIX_CHARS).unwrap_or(file)
-    )
+    let digest_prefix = file.get(..DIGEST_PREFIX_CHARS).unwrap_or(file);
+    format!("R{}-{}-{digest_prefix}", at.table.saturating_add(1), at.line)
 }
 
 /// Parses a row code into the row's position and the digest prefix.
@@ -165,12 +161,8 @@ fn write(
         .set_border(FormatBorder::Thin);
 
     sheet.set_name("请补填")?;
-    sheet.write_string_with_format(
-        0,
-        0,
-        "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。",
-        &text.clone().set_bold(),
-    )?;
+    let instructions = "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。";
+    sheet.write_string_with_format(0, 0, instructions, &text.clone().set_bold())?;
 
     let known = [
         (CODE, 16),
@@ -213,12 +205,8 @@ fn write(
         ];
 
         for (column, cell) in (0_u16..).zip(cells) {
-            sheet.write_string_with_format(
-                line,
-                column,
-                cell,
-                if column == 0 { &soft } else { &text },
-            )?;
+            let style = if column == 0 { &soft } else { &text };
+            sheet.write_string_with_format(line, column, cell, style)?;
         }
 
         let wanted: BTreeSet<Field> = fields(reasons).collect();
@@ -231,13 +219,9 @@ fn write(
     }
 
     let last = u32::try_from(rows.len()).unwrap_or(u32::MAX).saturating_add(1).max(2);
-    sheet.add_data_validation(
-        2,
-        verdict,
-        last,
-        verdict,
-        &DataValidation::new().allow_list_strings(&[CONFIRM_VERDICT, REMOVE_VERDICT])?,
-    )?;
+    let validation =
+        DataValidation::new().allow_list_strings(&[CONFIRM_VERDICT, REMOVE_VERDICT])?;
+    sheet.add_data_validation(2, verdict, last, verdict, &validation)?;
     sheet.set_freeze_panes(2, 1)?;
     Ok(())
 }

@@ -80,23 +80,17 @@ impl Reading {
                 .apply(layouts, &mut reading);
         }
 
-        let titled: BTreeSet<&String> = reading
-            .drafts
-            .iter()
-            .filter(|draft| draft.titled)
-            .map(|draft| &draft.address.building)
-            .collect();
+        let titled_drafts = reading.drafts.iter().filter(|draft| draft.titled);
+        let titled: BTreeSet<&String> =
+            titled_drafts.map(|draft| &draft.address.building).collect();
         if !titled.is_empty() {
             reading.notes.insert(Note::buildings_from_titles(
                 &titled.into_iter().cloned().collect::<Vec<_>>(),
             ));
         }
 
-        reading.left_out = reading
-            .drafts
-            .extract_if(.., |draft| decided.leaves_out(draft.at))
-            .map(|draft| draft.at)
-            .collect();
+        let removed = reading.drafts.extract_if(.., |draft| decided.leaves_out(draft.at));
+        reading.left_out = removed.map(|draft| draft.at).collect();
         reading
     }
 

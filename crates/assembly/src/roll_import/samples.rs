@@ -22,17 +22,11 @@ impl Preview {
     /// numbers are masked, as is anything in an unrecognised column that could be a name.
     pub fn samples(&self, book: &Book) -> Vec<Vec<Vec<String>>> {
         let of_layout = |layout: &Layout| {
-            let rows: Vec<&Line> = layout
-                .lines(book)
-                .iter()
-                .filter(|line| classify(layout, line) == LineKind::Row)
-                .collect();
-            layout
-                .columns
-                .iter()
-                .enumerate()
-                .map(|(index, column)| of_column(&rows, index, column))
-                .collect()
+            let lines = layout.lines(book);
+            let rows: Vec<&Line> =
+                lines.iter().filter(|line| classify(layout, line) == LineKind::Row).collect();
+            let columns = layout.columns.iter().enumerate();
+            columns.map(|(index, column)| of_column(&rows, index, column)).collect()
         };
         self.layouts.iter().map(of_layout).collect()
     }
@@ -45,11 +39,8 @@ fn names_only_an_organisation(text: &str) -> bool {
 }
 
 fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
-    let texts = rows
-        .iter()
-        .filter_map(|line| line.cell(index))
-        .map(|cell| cell.text.trim())
-        .filter(|text| !text.is_empty());
+    let cells = rows.iter().filter_map(|line| line.cell(index));
+    let texts = cells.map(|cell| cell.text.trim()).filter(|text| !text.is_empty());
 
     let known = column.field.filter(|field| *field != Field::Ignored);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();

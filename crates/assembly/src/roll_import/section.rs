@@ -22,12 +22,8 @@ impl Section {
 
     /// Parses a title line. Returns `None` unless it is a title that gives a location or use.
     pub(super) fn of_line(line: &Line) -> Option<Self> {
-        let texts: Vec<&str> = line
-            .cells
-            .iter()
-            .filter(|cell| cell.is_filled())
-            .map(|cell| cell.text.as_str())
-            .collect();
+        let filled = line.cells.iter().filter(|cell| cell.is_filled());
+        let texts: Vec<&str> = filled.map(|cell| cell.text.as_str()).collect();
         let is_sentence = |text: &&str| {
             text.chars().count() > 40
                 || text.split(['（', '(']).take(1).any(|front| front.contains(['，', ',', '。']))

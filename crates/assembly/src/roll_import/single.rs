@@ -146,14 +146,9 @@ fn read_row(row: &[(Field, &str)], today: Date) -> Draft {
     let habits = Conventions::of(&layout, &[&line]);
     let confirmed = RowCode::ALL.into_iter().filter(|code| code.may_be_confirmed()).collect();
 
-    draft(
-        RowPosition { table: 0, line: line.number },
-        &Cells::new(&layout, &habits, &line, Vec::new()),
-        &mut RowAbove::default(),
-        confirmed,
-        &Section::default(),
-        today,
-    )
+    let at = RowPosition { table: 0, line: line.number };
+    let cells = Cells::new(&layout, &habits, &line, Vec::new());
+    draft(at, &cells, &mut RowAbove::default(), confirmed, &Section::default(), today)
 }
 
 /// Lists each code once, starting with those that cannot be confirmed.

@@ -62,13 +62,8 @@ impl Book {
             StoredLine(line.number, line.cells.iter().map(StoredCell::of).collect())
         }
         let sheets = self.sheets.iter().map(|sheet| {
-            StoredSheet(
-                Cow::Borrowed(&sheet.name),
-                sheet.lines.iter().map(line).collect(),
-                sheet.unread,
-                None,
-                sheet.on_no_ids,
-            )
+            let lines = sheet.lines.iter().map(line).collect();
+            StoredSheet(Cow::Borrowed(&sheet.name), lines, sheet.unread, None, sheet.on_no_ids)
         });
         Ok(Zeroizing::new(serde_json::to_vec(&sheets.collect::<Vec<_>>())?))
     }

@@ -251,11 +251,8 @@ fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> 
         stair: stair.into(),
         room: room.into(),
     };
-    let undivided = unit(
-        &full_building(&typed.building),
-        &place::stair(&typed.stair),
-        &place::room(&typed.room),
-    );
+    let whole_building = full_building(&typed.building);
+    let undivided = unit(&whole_building, &place::stair(&typed.stair), &place::room(&typed.room));
     let whole = place::room(&[typed.building.as_str(), &typed.stair, &typed.room].concat());
 
     let mut all = vec![undivided.clone()];

@@ -73,12 +73,8 @@ impl CountedFlats {
         let whole = (owner.clone(), values.concat());
 
         let leave_out = |position: usize| -> String {
-            values
-                .iter()
-                .enumerate()
-                .filter(|(other, _)| *other != position)
-                .map(|(_, value)| value.as_str())
-                .collect()
+            let others = values.iter().enumerate().filter(|(other, _)| *other != position);
+            others.map(|(_, value)| value.as_str()).collect()
         };
         let front_len = values.len().saturating_sub(1);
         let shortened =

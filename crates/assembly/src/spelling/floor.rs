@@ -109,12 +109,8 @@ pub fn find_floors<'u>(
     let mut floors = HashMap::new();
     for units in stairs.into_values() {
         let rooms: Vec<_> = units.iter().map(|unit| read_numbering(&unit.room)).collect();
-        floors.extend(
-            units
-                .into_iter()
-                .zip(read_stair(&rooms))
-                .filter_map(|(unit, floor)| Some((unit.clone(), floor?))),
-        );
+        let with_floors = units.into_iter().zip(read_stair(&rooms));
+        floors.extend(with_floors.filter_map(|(unit, floor)| Some((unit.clone(), floor?))));
     }
     floors
 }

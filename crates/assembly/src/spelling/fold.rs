@@ -21,13 +21,8 @@ pub(super) fn fold_character(character: char) -> Option<char> {
     if let Some((first, _, value)) =
         STYLED_DIGITS.iter().find(|(first, last, _)| (*first..=*last).contains(&character))
     {
-        return char::from_digit(
-            u32::from(character)
-                .saturating_sub(u32::from(*first))
-                .saturating_add(*value)
-                .rem_euclid(10),
-            10,
-        );
+        let offset = u32::from(character).saturating_sub(u32::from(*first));
+        return char::from_digit(offset.saturating_add(*value).rem_euclid(10), 10);
     }
 
     script::simplify(width::narrow(character)?).to_lowercase().next()

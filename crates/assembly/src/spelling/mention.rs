@@ -160,12 +160,8 @@ impl Person {
         let is_in_number =
             |piece: &Piece| numbers.iter().any(|number| number.span.contains(&piece.span.start));
         all.retain(|piece| !is_in_number(piece) && !matches!(piece.text.as_str(), "第" | "的"));
-        found.extend(
-            self.flats
-                .iter()
-                .flat_map(|flat| find_flat(text, &all, flat))
-                .map(|span| (Detail::Flat, span)),
-        );
+        let flat_spans = self.flats.iter().flat_map(|flat| find_flat(text, &all, flat));
+        found.extend(flat_spans.map(|span| (Detail::Flat, span)));
 
         for number in numbers {
             let is_own = self.numbers.iter().any(|own| is_same_number(own, &number.digits));
@@ -322,12 +318,8 @@ fn is_unrelated_number(
 /// Finds mentions of this flat's room that are not preceded by a different building or stairwell.
 fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
     // Words after the last number are remarks, as in `601室(租户)`.
-    let flat = flat.get(
-        ..flat
-            .iter()
-            .rposition(|piece| piece.kind != Kind::Word)
-            .map_or(0, |last| last.saturating_add(1)),
-    );
+    let last_non_word = flat.iter().rposition(|piece| piece.kind != Kind::Word);
+    let flat = flat.get(..last_non_word.map_or(0, |last| last.saturating_add(1)));
     let Some((room, front)) = flat.and_then(<[Piece]>::split_last) else { return Vec::new() };
     if !matches!(room.role, None | Some(Role::Room)) {
         return Vec::new();

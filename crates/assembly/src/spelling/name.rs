@@ -81,12 +81,8 @@ fn has_same_key(one: &str, other: &str) -> bool {
 #[cfg(feature = "service")]
 pub fn find(typed: &str, names: &[String]) -> Option<usize> {
     let list = |is_match: &dyn Fn(&str) -> bool| -> Vec<usize> {
-        names
-            .iter()
-            .enumerate()
-            .filter(|(_, name)| is_match(name))
-            .map(|(position, _)| position)
-            .collect()
+        let matching = names.iter().enumerate().filter(|(_, name)| is_match(name));
+        matching.map(|(position, _)| position).collect()
     };
 
     let matches = [
@@ -146,9 +142,6 @@ fn split_joined(key: &str, names: &[String]) -> Option<Vec<usize>> {
 /// The key of the first of several names.
 #[cfg(feature = "service")]
 pub fn to_first_key(typed: &str) -> String {
-    width::plain(typed)
-        .split(SEPARATORS)
-        .map(to_key)
-        .find(|key| !key.is_empty())
-        .unwrap_or_default()
+    let plain = width::plain(typed);
+    plain.split(SEPARATORS).map(to_key).find(|key| !key.is_empty()).unwrap_or_default()
 }

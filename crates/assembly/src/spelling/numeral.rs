@@ -6,11 +6,8 @@ const FORMAL: &str = "壹贰叁肆伍陆柒捌玖拾佰";
 
 /// Converts a financial numeral such as 叁 to 三. Other characters are unchanged.
 pub(super) fn to_common(character: char) -> char {
-    FORMAL
-        .chars()
-        .zip(COMMON.chars())
-        .find(|(formal, _)| *formal == character)
-        .map_or(character, |(_, common)| common)
+    let mut pairs = FORMAL.chars().zip(COMMON.chars());
+    pairs.find(|(formal, _)| *formal == character).map_or(character, |(_, common)| common)
 }
 
 pub(super) fn is_common(character: char) -> bool {

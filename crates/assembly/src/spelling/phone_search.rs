@@ -32,11 +32,8 @@ pub(super) struct FoundNumber {
 
 fn read_digit(character: char) -> Option<u32> {
     let position = |numeral| {
-        "零一二三四五六七八九"
-            .chars()
-            .zip(0..)
-            .find(|(known, _)| *known == numeral)
-            .map(|(_, value)| value)
+        let mut numerals = "零一二三四五六七八九".chars().zip(0..);
+        numerals.find(|(known, _)| *known == numeral).map(|(_, value)| value)
     };
     character.to_digit(10).or_else(|| position(numeral::read_numeral(character)?))
 }
@@ -211,11 +208,9 @@ fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize,
         if is_known || is_number(taken, &digits, front, following) {
             let has_open_bracket =
                 text.get(span.clone())?.split('(').next().is_some_and(|first| first.contains(')'));
-            let start = front
-                .trim_end_matches(|character| {
-                    character == '+' || (character == '(' && has_open_bracket)
-                })
-                .len();
+            let is_opener =
+                |character: char| character == '+' || (character == '(' && has_open_bracket);
+            let start = front.trim_end_matches(is_opener).len();
             let end = span
                 .end
                 .saturating_add(usize::from(digits.len() == 17 && following.starts_with('x')));

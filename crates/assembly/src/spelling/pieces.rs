@@ -127,13 +127,8 @@ pub(super) fn split(folded: &str) -> Vec<Piece> {
         let is_joined =
             start.len() == rest.len() && kind != Kind::Word && pieces.last().is_some_and(continues);
         rest = mark.map_or(following, |(_, end)| end);
-        pieces.push(Piece {
-            text,
-            kind,
-            role: mark.map(|(role, _)| role),
-            is_joined,
-            span: offset(start)..offset(rest),
-        });
+        let span = offset(start)..offset(rest);
+        pieces.push(Piece { text, kind, role: mark.map(|(role, _)| role), is_joined, span });
     }
 }
 
@@ -220,11 +215,8 @@ fn translate_english_labels(folded: &str) -> String {
 /// Like [`split`], but skips any leading street and community name.
 fn split_without_community(text: &str) -> Vec<Piece> {
     let text = translate_english_labels(&fold(text));
-    let rests = place::COMMUNITY_SUFFIXES
-        .iter()
-        .filter(|end| **end != "苑")
-        .filter_map(|end| text.rsplit_once(end))
-        .map(|(_, rest)| rest);
+    let suffixes = place::COMMUNITY_SUFFIXES.iter().filter(|end| **end != "苑");
+    let rests = suffixes.filter_map(|end| text.rsplit_once(end)).map(|(_, rest)| rest);
     split(rests.min_by_key(|rest| rest.len()).unwrap_or(&text))
 }
 

@@ -73,11 +73,8 @@ pub(crate) fn building(text: &str) -> String {
         return String::new();
     }
 
-    let tail = COMMUNITY_SUFFIXES
-        .iter()
-        .filter_map(|end| text.rsplit_once(end))
-        .map(|(_, rest)| rest)
-        .min_by_key(|rest| rest.len());
+    let splits = COMMUNITY_SUFFIXES.iter().filter_map(|end| text.rsplit_once(end));
+    let tail = splits.map(|(_, rest)| rest).min_by_key(|rest| rest.len());
     // Strip the community from `湖光小区3栋`, but leave a name such as 3苑 intact.
     match tail.map(|tail| (tail, normalise(tail, &BUILDING))) {
         Some((tail, number)) if tail != number && is_number(&number) => number,

@@ -79,11 +79,8 @@ impl Term {
 
     /// Finds when a committee director last left. Departed members retain their `office` value.
     fn find_directors_departure(&self) -> Option<Date> {
-        self.members
-            .iter()
-            .filter(|member| member.office == Office::Director)
-            .filter_map(Member::left_on)
-            .max()
+        let directors = self.members.iter().filter(|member| member.office == Office::Director);
+        directors.filter_map(Member::left_on).max()
     }
 
     /// A committee entered manually after its hand-over deadline is assumed to be in office.

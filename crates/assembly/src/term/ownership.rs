@@ -81,12 +81,8 @@ fn is_simplified(name: &str) -> bool {
 impl OwnedUnit {
     /// The holding of one of this unit's right holders.
     pub fn to_holding(&self, holder: &Holder) -> Holding {
-        let co_owners = self
-            .holders
-            .iter()
-            .filter(|other| *other != holder)
-            .map(|other| other.name.clone())
-            .collect();
+        let other_holders = self.holders.iter().filter(|other| *other != holder);
+        let co_owners = other_holders.map(|other| other.name.clone()).collect();
         Holding {
             unit: self.address.clone(),
             holder: holder.clone(),

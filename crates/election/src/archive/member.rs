@@ -136,12 +136,8 @@ fn first_mismatch(block: &[u8], expected: &[u8]) -> Option<usize> {
     }
 
     let wrong = || {
-        block
-            .iter()
-            .zip(expected)
-            .enumerate()
-            .filter(|(_, (found, expected))| found != expected)
-            .map(|(at, _)| at)
+        let pairs = block.iter().zip(expected).enumerate();
+        pairs.filter(|(_, (found, expected))| found != expected).map(|(at, _)| at)
     };
     wrong().find(|&at| HeaderField::at(at) != HeaderField::Checksum).or_else(|| wrong().next())
 }
@@ -233,12 +229,8 @@ impl<R: Read> Members<R> {
             return Err(truncated(self.offset));
         }
 
-        let raw_name = block
-            .get(..100)
-            .unwrap_or_default()
-            .split(|&byte| byte == 0)
-            .next()
-            .unwrap_or_default();
+        let name_field = block.get(..100).unwrap_or_default();
+        let raw_name = name_field.split(|&byte| byte == 0).next().unwrap_or_default();
         let name = MemberName::parse(raw_name);
         let label = raw_name.escape_ascii().to_string();
         let size = self.size(&block, start, &label);
@@ -254,11 +246,8 @@ impl<R: Read> Members<R> {
         let expected = header(raw_name, size, self.time.or(time).unwrap_or_default());
         if let Some(at) = first_mismatch(&block, &expected) {
             let offset = start.saturating_add(u64::try_from(at).unwrap_or(u64::MAX));
-            faults.push(ArchiveFault::Header {
-                offset,
-                name: label.clone(),
-                field: HeaderField::at(at),
-            });
+            let field = HeaderField::at(at);
+            faults.push(ArchiveFault::Header { offset, name: label.clone(), field });
         }
 
         if (name == Some(MemberName::Head)) != (start == 0) || name.is_none() {

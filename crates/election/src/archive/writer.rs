@@ -76,11 +76,8 @@ impl<W: Write> Writer<W> {
 
         let mut bytes = Vec::new();
         write_member(&mut bytes, MemberName::Head, &to_canonical(&Head::new(time))?, time);
-        writer.append(
-            bytes,
-            EventKind::Setup,
-            &[setup.election, setup.trustees, setup.credentials, &data],
-        )?;
+        let payloads = [setup.election, setup.trustees, setup.credentials, &data];
+        writer.append(bytes, EventKind::Setup, &payloads)?;
         Ok(writer)
     }
 

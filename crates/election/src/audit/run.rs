@@ -279,11 +279,8 @@ impl Audit {
         for fault in entry.faults {
             let height = entry.content.as_ref().map(|content| content.event.height);
             let check = fault.check();
-            self.findings_of(check).fail(Finding {
-                offset: entry.offset,
-                height,
-                fault: fault.into(),
-            });
+            let finding = Finding { offset: entry.offset, height, fault: fault.into() };
+            self.findings_of(check).fail(finding);
         }
 
         let Some(Content { event, payload, digest }) = entry.content else { return };

@@ -59,11 +59,8 @@ pub(super) fn check_all_with(
     let signed: Vec<_> =
         ballots.par_iter().map(|bytes| read_signed(election, credentials, bytes)).collect();
 
-    let choices = signed
-        .iter()
-        .flatten()
-        .flat_map(|(ballot, _)| &ballot.answers)
-        .flat_map(|answer| &answer.choices);
+    let answers = signed.iter().flatten().flat_map(|(ballot, _)| &ballot.answers);
+    let choices = answers.flat_map(|answer| &answer.choices);
     let points =
         DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
 
@@ -244,11 +241,8 @@ pub(super) fn check_signature(
     if ballot.signature.hash != unsigned.to_base64() {
         return Err(BallotFault::SignatureHash);
     }
-    if !signature::verify(
-        &credential,
-        &Ballot::signed_text(&ballot.signature.hash),
-        &ballot.signature.proof,
-    ) {
+    let signed_text = Ballot::signed_text(&ballot.signature.hash);
+    if !signature::verify(&credential, &signed_text, &ballot.signature.proof) {
         return Err(BallotFault::Signature);
     }
 

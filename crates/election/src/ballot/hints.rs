@@ -337,11 +337,8 @@ fn prepare_ballot<A: Arithmetic>(
 
         let choices = choices.as_chunks().0.to_vec();
         let eighths = eighths.as_chunks().0.to_vec();
-        answers.push(PreparedAnswer {
-            choices,
-            eighths,
-            first_answer: usize::from(asked.allows_blank()),
-        });
+        let first_answer = usize::from(asked.allows_blank());
+        answers.push(PreparedAnswer { choices, eighths, first_answer });
         commitments.extend_from_slice(points);
     }
 

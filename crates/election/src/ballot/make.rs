@@ -105,13 +105,8 @@ impl SealedBallot {
         let proof = signature::sign(secret, &Ballot::signed_text(&hash), &nonce);
 
         let Self { election_uuid, election_hash, credential, answers } = self;
-        Ok(Ballot {
-            election_uuid,
-            election_hash,
-            credential,
-            answers,
-            signature: Signature { hash, proof },
-        })
+        let signature = Signature { hash, proof };
+        Ok(Ballot { election_uuid, election_hash, credential, answers, signature })
     }
 }
 
@@ -196,13 +191,8 @@ impl<'e> Sealer<'e> {
         };
         let prove = |statement: Statement, true_branch: usize, kind, answer| {
             let secrets: Vec<Secret> = statement.branches.iter().map(secret_of).collect();
-            proof::prove(
-                &self.y,
-                &statement.prefix,
-                &secrets,
-                true_branch,
-                &mut randomness.of_proof(kind, answer),
-            )
+            let mut proof_randomness = randomness.of_proof(kind, answer);
+            proof::prove(&self.y, &statement.prefix, &secrets, true_branch, &mut proof_randomness)
         };
 
         let index = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);

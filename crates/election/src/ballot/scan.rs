@@ -30,13 +30,8 @@ pub(super) fn ballot(bytes: &[u8]) -> Option<Ballot> {
     let signature = Signature { hash, proof: scan.proof()? };
     scan.literal("}}")?;
 
-    scan.0.is_empty().then_some(Ballot {
-        election_uuid,
-        election_hash,
-        credential,
-        answers,
-        signature,
-    })
+    let ballot = Ballot { election_uuid, election_hash, credential, answers, signature };
+    scan.0.is_empty().then_some(ballot)
 }
 
 /// The rest of the text, not parsed yet.

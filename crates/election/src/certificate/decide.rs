@@ -304,15 +304,8 @@ fn decide_matter(
         ]
     });
 
-    Ok(MatterResult {
-        title: title.to_owned(),
-        subject,
-        majority,
-        turnout,
-        options,
-        readings,
-        sentences,
-    })
+    let title = title.to_owned();
+    Ok(MatterResult { title, subject, majority, turnout, options, readings, sentences })
 }
 
 fn decide_choice(

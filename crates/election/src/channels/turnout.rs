@@ -90,13 +90,9 @@ impl Participation {
         let paper = sum(Channel::Paper);
         let assisted = sum(Channel::Assisted);
         let entitled = area.entries().iter().map(|entry| Weight { people: 1, area: entry.weight });
-        Ok(Self {
-            entitled: Weight::sum(entitled).ok_or(TurnoutFault::TooLarge)?,
-            took_part: Weight::sum([electronic, paper, assisted]).ok_or(TurnoutFault::TooLarge)?,
-            electronic,
-            paper,
-            assisted,
-        })
+        let entitled = Weight::sum(entitled).ok_or(TurnoutFault::TooLarge)?;
+        let took_part = Weight::sum([electronic, paper, assisted]).ok_or(TurnoutFault::TooLarge)?;
+        Ok(Self { entitled, took_part, electronic, paper, assisted })
     }
 
     /// Reads the bytes of `turnout.json`.

@@ -306,10 +306,7 @@ pub fn decide(subject: Subject, totals: &Totals) -> Result<MatterVerdict, Outcom
         blank: Weight::ZERO,
         invalid: Weight::ZERO,
     };
-    let matter = Matter::decide(
-        subject.majority(),
-        MatterVotes { turnout, favour, against, abstain },
-        BlankBallots::Participates,
-    )?;
+    let votes = MatterVotes { turnout, favour, against, abstain };
+    let matter = Matter::decide(subject.majority(), votes, BlankBallots::Participates)?;
     Ok(matter.readings.by_rule.verdict)
 }

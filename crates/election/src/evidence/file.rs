@@ -138,16 +138,12 @@ impl BoardFiles {
         files.insert(CHECKPOINT.to_owned(), checkpoint.to_string().into_bytes());
         files.insert(LEAVES.to_owned(), write_lines(&self.leaves)?);
         files.extend(self.entry.map(|entry| (ENTRY.to_owned(), entry.into_bytes())));
-        files.extend(
-            self.attachments
-                .into_iter()
-                .map(|(name, bytes)| (format!("{NAMED_FOLDER}{name}"), bytes)),
-        );
-        files.extend(
-            self.stamps
-                .into_iter()
-                .map(|(size, bytes)| (format!("stamps/board-{size}.tsr"), bytes)),
-        );
+        for (name, bytes) in self.attachments {
+            files.insert(format!("{NAMED_FOLDER}{name}"), bytes);
+        }
+        for (size, bytes) in self.stamps {
+            files.insert(format!("stamps/board-{size}.tsr"), bytes);
+        }
         Ok(())
     }
 }

@@ -23,12 +23,8 @@ impl Question {
 
     /// Joins the labels of the chosen options. Returns `None` if the question was skipped.
     pub fn name_choices(&self, answer: &Answer) -> Option<String> {
-        let names: Vec<&str> = answer
-            .options()
-            .iter()
-            .filter_map(|option| self.options.get(*option))
-            .map(String::as_str)
-            .collect();
+        let chosen = answer.options().iter().filter_map(|option| self.options.get(*option));
+        let names: Vec<&str> = chosen.map(String::as_str).collect();
         (!names.is_empty()).then(|| names.join("；"))
     }
 }

@@ -42,11 +42,8 @@ impl TableRow {
 
 /// Formats an address, such as `3栋1单元101`.
 pub fn label_unit(unit: &UnitAddress) -> String {
-    format!(
-        "{}{}",
-        Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label(),
-        unit.room
-    )
+    let part = Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) };
+    format!("{}{}", part.label(), unit.room)
 }
 
 /// Writes the table as CSV for Excel. Each row comes with its local date. Without `salt`,

@@ -291,11 +291,8 @@ impl Opening {
     /// Contradictions within the opening.
     fn internal_faults(&self) -> Vec<OpeningFault> {
         let mut faults = Vec::new();
-        let host = self
-            .origin
-            .split_once('/')
-            .filter(|(_, uuid)| *uuid == self.uuid)
-            .map(|(host, _)| host);
+        let origin_parts = self.origin.split_once('/');
+        let host = origin_parts.filter(|(_, uuid)| *uuid == self.uuid).map(|(host, _)| host);
         let is_host_byte = |byte: u8| {
             byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'.' | b'-' | b':')
         };

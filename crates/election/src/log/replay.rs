@@ -243,13 +243,8 @@ impl Replay {
             }
             Entry::Ballot { credential, sha256 } => {
                 let position = self.history.ballots.len();
-                self.history.ballots.push(LoggedBallot {
-                    index,
-                    time,
-                    credential,
-                    sha256,
-                    fate: Fate::Counts,
-                });
+                let logged = LoggedBallot { index, time, credential, sha256, fate: Fate::Counts };
+                self.history.ballots.push(logged);
                 self.by_index.insert(index, (position, None));
                 self.by_digest.insert(sha256, index);
                 self.voters.entry(credential).or_default().ballots.insert(position);
@@ -259,21 +254,13 @@ impl Replay {
                 self.voters.entry(credential).or_default().paper = Some(index);
             }
             Entry::Void { voided, reason, authority } => {
-                self.history.voids.push(LoggedVoid {
-                    index,
-                    time,
-                    ballot: voided,
-                    reason,
-                    authority,
-                });
+                let logged = LoggedVoid { index, time, ballot: voided, reason, authority };
+                self.history.voids.push(logged);
 
                 let Some((position, void)) = self.by_index.get_mut(&voided) else { return };
                 *void = Some(index);
-                let voter = self
-                    .history
-                    .ballots
-                    .get(*position)
-                    .and_then(|ballot| self.voters.get_mut(&ballot.credential));
+                let logged = self.history.ballots.get(*position);
+                let voter = logged.and_then(|ballot| self.voters.get_mut(&ballot.credential));
                 if let Some(voter) = voter {
                     voter.ballots.remove(position);
                 }

@@ -124,9 +124,6 @@ fn select_run_off(votes: &[Weight], ranking: Ranking, took_part: Weight) -> Vec<
         }
     }
 
-    selected
-        .into_iter()
-        .enumerate()
-        .filter_map(|(offer, is_selected)| is_selected.then_some(offer))
-        .collect()
+    let offers = selected.into_iter().enumerate();
+    offers.filter_map(|(offer, is_selected)| is_selected.then_some(offer)).collect()
 }

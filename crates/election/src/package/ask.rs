@@ -78,11 +78,8 @@ impl Agenda {
 impl ChoiceItem {
     /// The answers on the ballot: the offers, 都不同意 and 弃权.
     pub fn answers(&self) -> Vec<String> {
-        self.offers
-            .iter()
-            .map(|offer| offer.name.clone())
-            .chain(NONE_ABSTAIN.map(str::to_owned))
-            .collect()
+        let names = self.offers.iter().map(|offer| offer.name.clone());
+        names.chain(NONE_ABSTAIN.map(str::to_owned)).collect()
     }
 }
 

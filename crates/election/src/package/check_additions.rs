@@ -57,11 +57,8 @@ pub(super) fn poll(agenda: &Agenda) -> Result<(), AgendaFault> {
     ensure(is_allowed, "extent", AgendaProblem::WholeEstateOnly)?;
 
     annexes("annexes", &agenda.annexes)?;
-    ensure(
-        agenda.follows.as_deref().is_none_or(|uuid| is_uuid(uuid) && uuid.len() <= NAME),
-        "follows",
-        AgendaProblem::Follows,
-    )
+    let is_valid = agenda.follows.as_deref().is_none_or(|uuid| is_uuid(uuid) && uuid.len() <= NAME);
+    ensure(is_valid, "follows", AgendaProblem::Follows)
 }
 
 pub(super) fn matter(index: usize, item: &AgendaMatter) -> Result<(), AgendaFault> {
@@ -83,11 +80,8 @@ pub(super) fn choice(index: usize, item: &ChoiceItem, stage: Stage) -> Result<()
     distinct(item.columns.iter(), column_at)?;
 
     let least = if stage == Stage::Whole { 2 } else { 0 };
-    ensure(
-        (least..=MAX_OFFERS).contains(&item.offers.len()),
-        &at("offers"),
-        AgendaProblem::Offers,
-    )?;
+    let is_count_allowed = (least..=MAX_OFFERS).contains(&item.offers.len());
+    ensure(is_count_allowed, &at("offers"), AgendaProblem::Offers)?;
     for (number, entry) in item.offers.iter().enumerate() {
         offer(&at(&format!("offers[{number}]")), entry, item.columns.len())?;
     }

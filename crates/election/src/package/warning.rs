@@ -54,11 +54,8 @@ fn warning(item: usize, committee: &CommitteeItem) -> Option<Warning> {
         Some(Warning::NoChoice { item })
     } else {
         let up_to = committee.vote == CommitteeVote::UpToSeats;
-        (up_to && choose_up_to_is_unreachable(candidates, seats)).then_some(Warning::Unreachable {
-            item,
-            candidates,
-            seats,
-        })
+        let is_unreachable = up_to && choose_up_to_is_unreachable(candidates, seats);
+        is_unreachable.then_some(Warning::Unreachable { item, candidates, seats })
     }
 }
 

@@ -31,11 +31,8 @@ impl Pile {
             ("void", self.void, recorded.void),
             ("duplicate", self.duplicate, recorded.duplicate),
         ];
-        pairs
-            .into_iter()
-            .filter(|(_, counted, recorded)| counted != recorded)
-            .map(|(name, ..)| name)
-            .collect()
+        let differing = pairs.into_iter().filter(|(_, counted, recorded)| counted != recorded);
+        differing.map(|(name, ..)| name).collect()
     }
 }
 

@@ -292,18 +292,11 @@ impl PrivateList {
     /// Exports the slips for printing, as CSV (RFC 4180) with a header row. The columns are the
     /// room, name, serial number and QR link. The output is secret.
     pub fn slips(&self) -> Zeroizing<String> {
-        let length = self
-            .slips
-            .iter()
-            .map(|slip| slip.room.len().saturating_add(slip.name.len()))
-            .fold(0, usize::saturating_add);
+        let lengths = self.slips.iter().map(|slip| slip.room.len().saturating_add(slip.name.len()));
+        let length = lengths.fold(0, usize::saturating_add);
         // Escaping quotes at most doubles the length, and the rest of each line is short.
-        let line = self
-            .weborigin
-            .len()
-            .saturating_add(self.uuid.len())
-            .saturating_add(80)
-            .saturating_mul(self.slips.len());
+        let per_slip = self.weborigin.len().saturating_add(self.uuid.len()).saturating_add(80);
+        let line = per_slip.saturating_mul(self.slips.len());
         let mut text = Zeroizing::new(String::with_capacity(
             length.saturating_mul(2).saturating_add(line).saturating_add(80),
         ));

@@ -89,10 +89,7 @@ impl AuditedRecord {
         }
 
         let later = leaf_hashes.len().saturating_sub(self.leaf_hashes.len());
-        Ok(ContinuedLog {
-            leaf_hashes,
-            later: u64::try_from(later).unwrap_or(u64::MAX),
-            state: stage.state,
-        })
+        let later = u64::try_from(later).unwrap_or(u64::MAX);
+        Ok(ContinuedLog { leaf_hashes, later, state: stage.state })
     }
 }

@@ -118,11 +118,8 @@ fn window(facts: &RecordFacts<'_>) -> Option<VoteWindow> {
 }
 
 fn uncosigned(facts: &RecordFacts<'_>) -> Vec<String> {
-    let named = facts
-        .opening
-        .into_iter()
-        .flat_map(|opening| &opening.cosigners)
-        .map(|cosigner| &cosigner.name);
+    let cosigners = facts.opening.into_iter().flat_map(|opening| &opening.cosigners);
+    let named = cosigners.map(|cosigner| &cosigner.name);
     named.filter(|name| !facts.cosigned.contains(name)).cloned().collect()
 }
 

@@ -73,24 +73,19 @@ impl<W: Write + Seek> RecordWriter<W> {
             return Err(RecordError::Name(name.to_owned()).into());
         }
 
-        let (digest, ()) = self
-            .container
-            .file(name, |out| write(out).map_err(StreamError::Caller))
-            .map_err(|failure| match failure {
-                StreamError::Caller(error) => error,
-                StreamError::Pack(error) => RecordError::from(error).into(),
-            })?;
+        let written = self.container.file(name, |out| write(out).map_err(StreamError::Caller));
+        let (digest, ()) = written.map_err(|failure| match failure {
+            StreamError::Caller(error) => error,
+            StreamError::Pack(error) => RecordError::from(error).into(),
+        })?;
         self.digests.insert(name.to_owned(), digest);
         Ok(())
     }
 
     /// The digests to include in the certificate, for the files written so far.
     pub fn certified(&self) -> BTreeMap<String, Digest> {
-        self.digests
-            .iter()
-            .filter(|(name, _)| files::is_certified(name))
-            .map(|(name, digest)| (name.clone(), *digest))
-            .collect()
+        let certified = self.digests.iter().filter(|(name, _)| files::is_certified(name));
+        certified.map(|(name, digest)| (name.clone(), *digest)).collect()
     }
 
     /// Adds the manifest and ends the record.

@@ -145,12 +145,8 @@ impl Roll {
     pub fn build_borrowed(rows: &[&HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         let mut faults = faults_of_rows(rows);
         let grouped = group_by_unit(rows, &mut faults);
-        let total = Weight::sum(
-            grouped
-                .iter()
-                .filter_map(|(_, rows)| rows.first())
-                .map(|(_, row)| Weight { people: 1, area: row.area }),
-        );
+        let first_rows = grouped.iter().filter_map(|(_, rows)| rows.first());
+        let total = Weight::sum(first_rows.map(|(_, row)| Weight { people: 1, area: row.area }));
         if total.is_none() {
             faults.push(RollFault::TotalTooLarge);
         }
@@ -352,12 +348,8 @@ fn group_by_unit<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Gro
                 ("developer", other.developer != content.developer),
                 ("representative", other.representative != content.representative),
             ];
-            faults.extend(
-                differences
-                    .into_iter()
-                    .filter(|(_, differs)| *differs)
-                    .map(|(what, _)| RollFault::UnitDiffers { row, first, what }),
-            );
+            let differing = differences.into_iter().filter(|(_, differs)| *differs);
+            faults.extend(differing.map(|(what, _)| RollFault::UnitDiffers { row, first, what }));
         }
 
         let key = Key::of(content);

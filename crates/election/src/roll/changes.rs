@@ -152,11 +152,8 @@ impl Roll {
 }
 
 fn facets(before: &[(Facet, String); 9], after: &[(Facet, String); 9]) -> BTreeSet<Facet> {
-    let pairs = before
-        .iter()
-        .zip(after)
-        .filter(|(before, after)| before != after)
-        .map(|((facet, _), _)| *facet);
+    let changed = before.iter().zip(after).filter(|(before, after)| before != after);
+    let pairs = changed.map(|((facet, _), _)| *facet);
     let mut facets: BTreeSet<Facet> = pairs.collect();
 
     // A change of holders implies new shares and guardians, so report it only once.

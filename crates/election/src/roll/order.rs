@@ -19,11 +19,8 @@ pub(super) fn compare(one: &UnitAddress, other: &UnitAddress) -> Ordering {
     let one = [&one.building, &one.stair, &one.room];
     let other = [&other.building, &other.stair, &other.room];
 
-    let mut natural = one
-        .iter()
-        .zip(other)
-        .filter(|(one, other)| *one != other)
-        .map(|(one, other)| parts(one).cmp(parts(other)));
+    let differing = one.iter().zip(other).filter(|(one, other)| *one != other);
+    let mut natural = differing.map(|(one, other)| parts(one).cmp(parts(other)));
     natural.find(|order| order.is_ne()).unwrap_or_else(|| one.cmp(&other))
 }
 

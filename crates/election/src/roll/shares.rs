@@ -13,11 +13,8 @@ pub fn shares(amount: u64, units: &[(&UnitAddress, u64)]) -> Vec<u64> {
     let total = exact_sum(units.iter().map(|(_, area)| *area));
     let divide = |(address, area): &(_, u64)| {
         let product = u128::from(amount).saturating_mul(u128::from(*area));
-        Some((
-            u64::try_from(product.checked_div(total)?).ok()?,
-            product.checked_rem(total)?,
-            *address,
-        ))
+        let quotient = u64::try_from(product.checked_div(total)?).ok()?;
+        Some((quotient, product.checked_rem(total)?, *address))
     };
     let Some(mut shares) =
         units.iter().map(divide).collect::<Option<Vec<(u64, u128, &UnitAddress)>>>()

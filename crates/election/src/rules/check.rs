@@ -39,49 +39,32 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
     faults.period("prep_limit_days", rules.prep_limit_days.value, 1, MAX_DAYS, "");
     faults.period("roll_publish_days", rules.roll_publish_days.value, 1, MAX_DAYS, "");
     faults.period("candidate_publish_days", rules.candidate_publish_days.value, 1, MAX_DAYS, "");
-    faults.period(
-        "notice_days",
-        rules.notice_days.value,
-        15,
-        MAX_DAYS,
-        "物业管理条例 14: at least 15 days before the meeting",
-    );
+    let notice_law = "物业管理条例 14: at least 15 days before the meeting";
+    faults.period("notice_days", rules.notice_days.value, 15, MAX_DAYS, notice_law);
     faults.period("result_publish_days", rules.result_publish_days.value, 1, MAX_DAYS, "");
     faults.period("result_comment_days", rules.result_comment_days.value, 1, MAX_DAYS, "");
     faults.period("filing_days", rules.filing_days.value, 1, 30, "物业管理条例 16: within 30 days");
     let days = rules.filing_days.value.unit == DayUnit::Days;
-    faults.require(
-        days,
-        "filing_days.value.unit",
-        "only days: 物业管理条例 16 knows no working days",
-    );
+    let filing_law = "only days: 物业管理条例 16 knows no working days";
+    faults.require(days, "filing_days.value.unit", filing_law);
 
     let window = rules.vote_window_days.value;
     let ordered = 1 <= window.min && window.min <= window.max && window.max <= MAX_DAYS;
     faults.require(ordered, "vote_window_days.value", "must satisfy 1 <= min <= max <= 366");
-    faults.require(
-        rules.extension.value.max_days <= MAX_DAYS,
-        "extension.value.max_days",
-        "must be from 0 to 366",
-    );
+    let is_extension_valid = rules.extension.value.max_days <= MAX_DAYS;
+    faults.require(is_extension_valid, "extension.value.max_days", "must be from 0 to 366");
     let max_seats = if rules.schema == 1 { SCHEMA_1_MAX_SEATS } else { MAX_SEATS };
     seats(rules.seats.value, max_seats, &mut faults);
-    faults.require(
-        (1..=100).contains(&rules.proxy_cap.value),
-        "proxy_cap.value",
-        "must be from 1 to 100",
-    );
+    let is_cap_valid = (1..=100).contains(&rules.proxy_cap.value);
+    faults.require(is_cap_valid, "proxy_cap.value", "must be from 1 to 100");
 
     let levels = &rules.identity_level.value;
     let repeated = levels
         .iter()
         .enumerate()
         .any(|(index, level)| levels.iter().take(index).any(|other| other == level));
-    faults.require(
-        !levels.is_empty() && !repeated,
-        "identity_level.value",
-        "must list at least one level, without duplicates",
-    );
+    let message = "must list at least one level, without duplicates";
+    faults.require(!levels.is_empty() && !repeated, "identity_level.value", message);
 
     let retention = rules.retention_years.value;
     faults.require(retention.after_result >= 3, "retention_years.value.after_result", "at least 3");
@@ -98,21 +81,16 @@ fn seats(seats: Seats, max_seats: u16, faults: &mut Faults) {
         && 5 <= seats.min
         && seats.min <= seats.max
         && seats.max <= max_seats;
-    faults.require(
-        is_range_valid,
-        "seats.value",
-        &format!("min and max must be odd and 5 <= min <= max <= {max_seats} (指导规则 31)"),
-    );
+    let message =
+        format!("min and max must be odd and 5 <= min <= max <= {max_seats} (指导规则 31)");
+    faults.require(is_range_valid, "seats.value", &message);
 
     let is_exception_valid = match (seats.small_households, seats.small_seats) {
         (0, 0) => true,
         (households, few) => households > 0 && odd(few) && 3 <= few && few < seats.min,
     };
-    faults.require(
-        is_exception_valid,
-        "seats.value.small_seats",
-        "must be odd, at least 3 and below min, or 0 if small_households is 0",
-    );
+    let message = "must be odd, at least 3 and below min, or 0 if small_households is 0";
+    faults.require(is_exception_valid, "seats.value.small_seats", message);
 }
 
 /// Lists every rule's key, basis and source.

@@ -57,11 +57,8 @@ pub fn draw(seed: &str, entrants: &[String]) -> Result<Vec<usize>, DrawFault> {
             .map_err(|fault| DrawFault::Entrant { index, fault })?;
     }
 
-    let mut tickets: Vec<(Digest, usize)> = entrants
-        .iter()
-        .enumerate()
-        .map(|(index, entrant)| (ticket(seed, entrant), index))
-        .collect();
+    let drawn = entrants.iter().map(|entrant| ticket(seed, entrant));
+    let mut tickets: Vec<(Digest, usize)> = drawn.zip(0..).collect();
     tickets.sort_unstable();
 
     for pair in tickets.windows(2) {

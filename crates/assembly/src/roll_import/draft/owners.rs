@@ -160,11 +160,8 @@ impl Draft {
         }
         if parsed.is_empty() {
             if self.owners.len() > 1 && !self.confirmed.contains(&RowCode::IdMissing) {
-                self.flag_for_review(
-                    RowCode::TwoOwnersUnclear,
-                    Field::Name,
-                    &cells.text(Field::Name),
-                );
+                let written = cells.text(Field::Name);
+                self.flag_for_review(RowCode::TwoOwnersUnclear, Field::Name, &written);
             }
             return;
         }
@@ -239,19 +236,12 @@ impl Draft {
         let different: BTreeSet<&str> = self.owners.iter().map(Owner::key).collect();
         if different.len() < self.owners.len() {
             // This cannot be confirmed, because the roll does not allow duplicates.
-            self.flag_for_correction(
-                RowCode::TwoOwnersUnclear,
-                Field::Name,
-                &cells.text(Field::Name),
-            );
+            let written = cells.text(Field::Name);
+            self.flag_for_correction(RowCode::TwoOwnersUnclear, Field::Name, &written);
 
             let mut seen = BTreeSet::new();
-            let once: Vec<String> = self
-                .owners
-                .iter()
-                .map(|owner| owner.name.clone())
-                .filter(|name| seen.insert(name.clone()))
-                .collect();
+            let all_names = self.owners.iter().map(|owner| owner.name.clone());
+            let once: Vec<String> = all_names.filter(|name| seen.insert(name.clone())).collect();
             if once.len() < self.owners.len() {
                 self.doubts.other_names = once;
             }

@@ -68,16 +68,9 @@ impl Draft {
                 && !cell.text.trim().is_empty()
                 && !normalised.is_empty()
             {
-                self.correct(
-                    field,
-                    &cell.text,
-                    &normalised,
-                    if width::plain(&cell.text) == normalised {
-                        Repair::Spacing
-                    } else {
-                        Repair::Place
-                    },
-                );
+                let is_spacing = width::plain(&cell.text) == normalised;
+                let repair = if is_spacing { Repair::Spacing } else { Repair::Place };
+                self.correct(field, &cell.text, &normalised, repair);
             }
         }
 
@@ -192,13 +185,11 @@ impl Draft {
         let titled = section.purpose.filter(|purpose| *purpose != UnitUse::Residential);
         if building.is_empty() {
             // Parking space 101 is not flat 101.
-            *building = titled.map_or_else(
-                || section.building.clone(),
-                |purpose| match section.building.as_str() {
-                    "" => word::purpose_label(purpose).to_owned(),
-                    own => format!("{own}栋{}", word::purpose_label(purpose)),
-                },
-            );
+            *building = match (titled, section.building.as_str()) {
+                (None, own) => own.to_owned(),
+                (Some(purpose), "") => word::purpose_label(purpose).to_owned(),
+                (Some(purpose), own) => format!("{own}栋{}", word::purpose_label(purpose)),
+            };
             self.titled = !building.is_empty();
         }
 
@@ -306,12 +297,8 @@ impl Draft {
             && cells.layout.has(Field::Building)
         {
             self.address.building.clone_from(&above.building);
-            self.correct(
-                Field::Building,
-                cells.text(Field::Building).trim(),
-                &above.building,
-                Repair::FilledDown,
-            );
+            let written = cells.text(Field::Building);
+            self.correct(Field::Building, written.trim(), &above.building, Repair::FilledDown);
         }
 
         let same_building = self.address.building == above.building;
@@ -336,12 +323,8 @@ impl Draft {
             && cells.layout.has(Field::Stair)
         {
             self.address.stair.clone_from(&above.last_stair);
-            self.correct(
-                Field::Stair,
-                cells.text(Field::Stair).trim(),
-                &above.last_stair,
-                Repair::FilledDown,
-            );
+            let written = cells.text(Field::Stair);
+            self.correct(Field::Stair, written.trim(), &above.last_stair, Repair::FilledDown);
         }
 
         // A ditto mark with nothing above it leaves the address unknown.

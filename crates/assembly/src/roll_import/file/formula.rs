@@ -157,11 +157,7 @@ fn to_millionths(cell: &Cell) -> Option<i128> {
 fn from_millionths(millionths: i128) -> Cell {
     let size = millionths.unsigned_abs();
     let one = ONE.unsigned_abs();
-    let text = format!(
-        "{}{}.{:06}",
-        if millionths < 0 { "-" } else { "" },
-        size.div_euclid(one),
-        size.rem_euclid(one)
-    );
+    let sign = if millionths < 0 { "-" } else { "" };
+    let text = format!("{sign}{}.{:06}", size.div_euclid(one), size.rem_euclid(one));
     number_cell(text.trim_end_matches('0').trim_end_matches('.').to_owned())
 }

@@ -66,12 +66,8 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         return Err(ImportRefusal::Unknown);
     }
 
-    let start: Vec<u8> = bytes
-        .iter()
-        .take(512)
-        .filter(|byte| byte.is_ascii_graphic())
-        .map(u8::to_ascii_lowercase)
-        .collect();
+    let visible = bytes.iter().take(512).filter(|byte| byte.is_ascii_graphic());
+    let start: Vec<u8> = visible.map(u8::to_ascii_lowercase).collect();
     // A web archive (`.mht`).
     if start.starts_with(b"mime-version:") {
         return Err(ImportRefusal::OtherWorkbook);

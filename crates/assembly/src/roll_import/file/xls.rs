@@ -211,11 +211,8 @@ impl Globals {
     fn number(&self, style: CellStyle, value: f64) -> Cell {
         let format = style.number_format;
         // 27 to 36 and 50 to 58 are the built-in dates of Chinese editions.
-        let is_date = self
-            .formats
-            .get(&format)
-            .copied()
-            .unwrap_or(matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58));
+        let is_built_in_date = matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58);
+        let is_date = self.formats.get(&format).copied().unwrap_or(is_built_in_date);
         if is_date {
             date_cell(value, self.from_1904)
         } else {

@@ -24,11 +24,8 @@ pub(super) fn read(
     unread: Unread,
 ) -> Result<Book, ImportRefusal> {
     let mut workbook: Xlsx<_> = Xlsx::new(Cursor::new(bytes))?;
-    let sheets = workbook
-        .sheets_metadata()
-        .iter()
-        .filter(|sheet| sheet.typ == SheetType::WorkSheet)
-        .cloned();
+    let all_sheets = workbook.sheets_metadata().iter();
+    let sheets = all_sheets.filter(|sheet| sheet.typ == SheetType::WorkSheet).cloned();
     let (visible, hidden): (Vec<_>, Vec<_>) =
         sheets.partition(|sheet| sheet.visible == SheetVisible::Visible);
     if visible.len() > MAX_SHEETS {

@@ -150,11 +150,8 @@ fn guess_address_columns(columns: &mut [Column], lines: &[Line]) {
 
 /// The percentage of non-empty cells that match, or 0 if there are none.
 pub(super) fn share(lines: &[Line], index: usize, is_match: CellMatcher) -> usize {
-    let cells = lines
-        .iter()
-        .filter_map(|line| line.cell(index))
-        .filter(|cell| !cell.is_blank())
-        .take(SAMPLE);
+    let column_cells = lines.iter().filter_map(|line| line.cell(index));
+    let cells = column_cells.filter(|cell| !cell.is_blank()).take(SAMPLE);
 
     let mut all = 0_usize;
     let mut matching = 0_usize;
@@ -167,11 +164,8 @@ pub(super) fn share(lines: &[Line], index: usize, is_match: CellMatcher) -> usiz
 
 /// The text of a column's cells, skipping blanks and merged copies.
 pub(super) fn texts(lines: &[Line], index: usize) -> impl Iterator<Item = &str> {
-    lines
-        .iter()
-        .filter_map(move |line| line.cell(index))
-        .filter(|cell| cell.is_filled())
-        .map(|cell| cell.text.trim())
+    let cells = lines.iter().filter_map(move |line| line.cell(index));
+    cells.filter(|cell| cell.is_filled()).map(|cell| cell.text.trim())
 }
 
 /// Whether a column's content is plausible for the field.

@@ -407,11 +407,8 @@ pub(super) fn heading(text: &str) -> String {
     }
 
     let units = ["平方米", "㎡", "m²", "m2", "sqm", "%"];
-    units
-        .iter()
-        .find_map(|unit| bare.strip_suffix(unit))
-        .map(|bare| bare.trim_end_matches('/').to_owned())
-        .unwrap_or(bare)
+    let without_unit = units.iter().find_map(|unit| bare.strip_suffix(unit));
+    without_unit.map(|bare| bare.trim_end_matches('/').to_owned()).unwrap_or(bare)
 }
 
 /// A heading's field, and its rank among that field's headings.

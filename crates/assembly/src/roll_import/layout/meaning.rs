@@ -296,11 +296,8 @@ impl Who {
     /// The person mentioned in a heading, if any.
     pub(super) fn named(heading: &str) -> Option<Self> {
         // Combined headings such as `产权人及共有人` and `业主/租户` are classified by their first part.
-        let first = heading
-            .split(['/', '、', '及', '或', '和'])
-            .next()
-            .unwrap_or_default()
-            .replace("居民身份", "");
+        let mut alternatives = heading.split(['/', '、', '及', '或', '和']);
+        let first = alternatives.next().unwrap_or_default().replace("居民身份", "");
         // In `物业所有人` the word means the property, not its managers.
         let first = if contains_any(&first, HOLDERS) { first.replace("物业", "") } else { first };
 

@@ -60,11 +60,8 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
             // Remark columns stay mapped, because their other content is needed.
             let is_asked = column.field == Some(Field::Ignored)
                 && matching.iter().any(|(_, text)| bare_use(text).is_some());
-            found.push((
-                index,
-                is_asked,
-                Note::parking_unread(&column.name(), first.number, matching.len()),
-            ));
+            let note = Note::parking_unread(&column.name(), first.number, matching.len());
+            found.push((index, is_asked, note));
         }
     }
 

@@ -218,13 +218,8 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
             )
         )
     };
-    let added: Vec<(usize, &Column)> = owners
-        .columns
-        .iter()
-        .enumerate()
-        .filter(|(_, column)| is_personal(column))
-        .take(8)
-        .collect();
+    let personal = owners.columns.iter().enumerate().filter(|(_, column)| is_personal(column));
+    let added: Vec<(usize, &Column)> = personal.take(8).collect();
 
     let join = |units: &Layout| {
         let units_key = key(units).filter(|_| !units.has(Field::Name))?;
@@ -244,18 +239,10 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
             ..(*own).clone()
         });
         let columns = units.columns.iter().cloned().chain(added).collect();
-        let mut joined = rebuild_layout(
-            book,
-            units,
-            columns,
-            Lines::Copied(Arc::new(lines.collect())),
-            mapping,
-        )?;
-        joined.notes.push(Note::sheets_linked(
-            &units.sheet,
-            &owners.sheet,
-            &units.columns.get(units_key)?.heading,
-        ));
+        let lines = Lines::Copied(Arc::new(lines.collect()));
+        let mut joined = rebuild_layout(book, units, columns, lines, mapping)?;
+        let key_heading = &units.columns.get(units_key)?.heading;
+        joined.notes.push(Note::sheets_linked(&units.sheet, &owners.sheet, key_heading));
         Some(joined)
     };
 

@@ -481,13 +481,9 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
         let title = if is_phone { String::new() } else { heading(&column.heading) };
         let found = read_column(&entries, &title, column.field, lines.len());
 
-        let near: String = layout
-            .columns
-            .iter()
-            .take(index.saturating_add(1))
-            .skip(index.saturating_sub(2))
-            .map(|own| own.heading.as_str())
-            .collect();
+        let headings = layout.columns.iter().map(|own| own.heading.as_str());
+        let near: String =
+            headings.take(index.saturating_add(1)).skip(index.saturating_sub(2)).collect();
         let last_days = read_expiry_dates(&entries, &title, &near, lines.len());
         let has_marks = !found.is_empty() || !last_days.is_empty();
 

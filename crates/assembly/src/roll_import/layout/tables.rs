@@ -40,13 +40,8 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, limit: usize) -> Vec
     let mut ends = heads.iter().map(|head| head.lines.start).chain([sheet.lines.len()]);
     let section = Section::of_sheet(&sheet.name);
     let table = |range: Range<usize>, headings: &[String], heading_line| {
-        let widest = sheet
-            .lines
-            .get(range.clone())
-            .unwrap_or_default()
-            .iter()
-            .map(|line| line.cells.len())
-            .max();
+        let table_lines = sheet.lines.get(range.clone()).unwrap_or_default();
+        let widest = table_lines.iter().map(|line| line.cells.len()).max();
         let column = |index| Column {
             letter: letter(index),
             heading: headings.get(index).cloned().unwrap_or_default(),
@@ -56,12 +51,8 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, limit: usize) -> Vec
         Table { heading_line, columns, lines: Lines::Range(range), section: section.clone() }
     };
 
-    let mut tables: Vec<Table> = ends
-        .next()
-        .filter(|end| *end > 0)
-        .map(|end| table(0..end, &[], None))
-        .into_iter()
-        .collect();
+    let headless = ends.next().filter(|end| *end > 0).map(|end| table(0..end, &[], None));
+    let mut tables: Vec<Table> = headless.into_iter().collect();
     for (head, end) in heads.iter().zip(ends) {
         let number = sheet.lines.get(head.lines.end.saturating_sub(1)).map(|line| line.number);
         let whole = table(head.lines.end..end, &head.headings, number);
@@ -110,12 +101,8 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
     let meanings: Vec<Meaning> =
         columns.iter().map(|column| Meaning::of(&column.heading)).collect();
     let has = |range: Range<usize>, fields: &[Field]| {
-        meanings
-            .get(range)
-            .unwrap_or_default()
-            .iter()
-            .filter_map(|own| own.field())
-            .any(|field| fields.contains(&field))
+        let in_range = meanings.get(range).unwrap_or_default();
+        in_range.iter().filter_map(|own| own.field()).any(|field| fields.contains(&field))
     };
     let rooms = [Field::Room, Field::Address];
     let unit: &[Field] = if has(0..columns.len(), &rooms) { &rooms } else { &[Field::Stair] };
@@ -157,11 +144,8 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
         let goes_on = own.iter().all(|own| {
             *own == Meaning::Unknown || meanings.iter().take(first).any(|left| left == own)
         });
-        let left = meanings
-            .iter()
-            .enumerate()
-            .take(first)
-            .filter(|(_, left)| goes_on && is_wide(left) && !own.contains(left));
+        let before = meanings.iter().enumerate().take(first);
+        let left = before.filter(|(_, left)| goes_on && is_wide(left) && !own.contains(left));
         left.map(|(index, _)| index).chain(block).collect()
     };
     blocks.into_iter().map(with_shared).collect()
@@ -192,12 +176,9 @@ fn find_headers(lines: &[Line], mapping: &Mapping, limit: usize) -> Vec<Header> 
             !mapping.0.is_empty() && known.count() >= 3
         };
 
-        let found = lines
-            .iter()
-            .take(HEADING_SEARCH_LINES)
-            .take_while(|line| !has_figures(line))
-            .enumerate()
-            .find(|(_, line)| is_explained(line) || has_only_flat_and_area(line));
+        let top = lines.iter().take(HEADING_SEARCH_LINES).take_while(|line| !has_figures(line));
+        let found =
+            top.enumerate().find(|(_, line)| is_explained(line) || has_only_flat_and_area(line));
         heads.extend(found.map(|(index, line)| Header {
             lines: index..index.saturating_add(1),
             headings: single_line_headings(line),
@@ -260,11 +241,8 @@ pub(super) fn has_figures(line: &Line) -> bool {
 }
 
 fn single_line_headings(line: &Line) -> Vec<String> {
-    let width = line
-        .cells
-        .iter()
-        .rposition(|cell| !cell.is_blank())
-        .map_or(0, |last| last.saturating_add(1));
+    let last_filled = line.cells.iter().rposition(|cell| !cell.is_blank());
+    let width = last_filled.map_or(0, |last| last.saturating_add(1));
     line.cells.iter().take(width).map(|cell| plain(&cell.text)).collect()
 }
 

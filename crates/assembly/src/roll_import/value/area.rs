@@ -48,12 +48,8 @@ impl Area {
 pub(in crate::roll_import) fn area(text: &str) -> Area {
     let text = plain(text);
     let text = text.as_str();
-    let number = UNITS
-        .iter()
-        .filter_map(|unit| text.strip_suffix(unit))
-        .min_by_key(|number| number.len())
-        .unwrap_or(text)
-        .trim();
+    let without_unit = UNITS.iter().filter_map(|unit| text.strip_suffix(unit));
+    let number = without_unit.min_by_key(|number| number.len()).unwrap_or(text).trim();
 
     // Accept a space only as a thousands separator, since it is ambiguous elsewhere.
     let number = if number.contains(',') { number.to_owned() } else { number.replace(' ', ",") };

@@ -352,11 +352,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         ));
     }
 
-    let bare: String = text
-        .chars()
-        .filter(|character| !" ()".contains(*character))
-        .collect::<String>()
-        .to_lowercase();
+    let bare = text.replace([' ', '(', ')'], "").to_lowercase();
     if DEVELOPER
         .iter()
         .any(|word| bare.strip_prefix(word).is_some_and(|rest| DEVELOPER_SUFFIXES.contains(&rest)))

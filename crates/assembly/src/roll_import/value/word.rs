@@ -100,12 +100,8 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
 
     // The register writes the land's use before the building's, and `住宅(含车库)` is a home.
     let building = whole.rsplit_once("用地/").map_or(whole.as_str(), |(_, building)| building);
-    let whole = building
-        .split(['含', '带', '+'])
-        .next()
-        .filter(|front| front.chars().count() >= 2)
-        .unwrap_or(building)
-        .to_owned();
+    let front = building.split(['含', '带', '+']).next();
+    let whole = front.filter(|front| front.chars().count() >= 2).unwrap_or(building).to_owned();
     let text = TENURES
         .iter()
         .filter(|word| whole.contains(**word))

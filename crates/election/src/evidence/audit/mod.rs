@@ -121,12 +121,8 @@ pub struct CheckedBoard {
 impl CheckedBoard {
     /// The times of the declared restores from backup.
     pub fn list_restores(&self) -> Vec<i64> {
-        self.leaves
-            .iter()
-            .filter_map(
-                |leaf| if let BoardLeaf::Restore { at, .. } = leaf { Some(*at) } else { None },
-            )
-            .collect()
+        let restores = self.leaves.iter().filter(|leaf| matches!(leaf, BoardLeaf::Restore { .. }));
+        restores.map(BoardLeaf::time).collect()
     }
 }
 

@@ -79,13 +79,8 @@ pub(super) struct Scope<'o>(HashSet<(&'o str, Option<&'o str>)>);
 
 impl<'o> Scope<'o> {
     pub(super) fn new(opening: &'o Opening) -> Self {
-        Self(
-            opening
-                .scope
-                .iter()
-                .map(|part| (part.building.as_str(), part.stair.as_deref()))
-                .collect(),
-        )
+        let parts = opening.scope.iter();
+        Self(parts.map(|part| (part.building.as_str(), part.stair.as_deref())).collect())
     }
 
     pub(super) fn covers(&self, unit: &UnitAddress) -> bool {

@@ -87,13 +87,8 @@ pub(super) fn are_restores_possible(list: &CheckedList, board: Option<&CheckedBo
 }
 
 fn list_restores_before_entry(board: &CheckedBoard) -> HashSet<i64> {
-    board
-        .leaves
-        .iter()
-        .take_while(|leaf| leaf.entry_number() != Some(board.number))
-        .filter(|leaf| matches!(leaf, BoardLeaf::Restore { .. }))
-        .map(BoardLeaf::time)
-        .collect()
+    let earlier = board.leaves.iter().take_while(|leaf| leaf.entry_number() != Some(board.number));
+    earlier.filter(|leaf| matches!(leaf, BoardLeaf::Restore { .. })).map(BoardLeaf::time).collect()
 }
 
 /// Other entries are ignored, because one that was posted with a wrong clock would otherwise

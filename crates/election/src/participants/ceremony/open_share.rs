@@ -47,11 +47,8 @@ impl Member {
     ///
     /// The joint key itself is checked by [`crate::trustees::Trustees::parse`].
     pub fn open(&self, share: &[u8], joint: &Pedersen) -> Result<Share, OpenFault> {
-        let position = joint
-            .certs
-            .iter()
-            .position(|cert| is_own(self, &cert.message))
-            .ok_or(OpenFault::NotAmong)?;
+        let position = joint.certs.iter().position(|cert| is_own(self, &cert.message));
+        let position = position.ok_or(OpenFault::NotAmong)?;
         let published = joint.verification_keys.get(position).ok_or(OpenFault::NotAmong)?;
 
         let sender = self.verification.decode().map_err(OpenFault::Key)?;

@@ -22,11 +22,8 @@ impl Member {
         }
 
         let Self { verification, encryption, .. } = *self;
-        let message = envelope::text(&Certificate {
-            context: context(shape, index),
-            verification,
-            encryption,
-        })?;
+        let certificate = Certificate { context: context(shape, index), verification, encryption };
+        let message = envelope::text(&certificate)?;
         Ok(envelope::text(&envelope::signed(self, message, rng))?)
     }
 }

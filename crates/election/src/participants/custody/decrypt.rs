@@ -94,24 +94,16 @@ impl Custody {
         let place = |group: &Group| match (&self.secret, *group) {
             (Secret::Single(_), Group::Single(number)) => Some(number),
             (Secret::Member(seat), Group::Pedersen { first, size, threshold }) => {
-                let listed = trustees
-                    .owners()
-                    .iter()
-                    .skip(first.checked_sub(1)?)
-                    .take(size)
-                    .map(|owner| owner.key);
+                let group_owners = trustees.owners().iter().skip(first.checked_sub(1)?).take(size);
+                let listed = group_owners.map(|owner| owner.key);
                 seat.is_of(threshold, listed)
                     .then(|| first.saturating_add(seat.index()).saturating_sub(1))
             }
             _ => None,
         };
 
-        trustees
-            .groups()
-            .iter()
-            .filter_map(place)
-            .find(has_our_key)
-            .ok_or(DecryptFault::NotATrustee)
+        let mut places = trustees.groups().iter().filter_map(place);
+        places.find(has_our_key).ok_or(DecryptFault::NotATrustee)
     }
 
     /// Signs a statement. The key must be locked to it, and the lock stored.
@@ -190,11 +182,8 @@ impl Contribution {
             return Err(DecryptFault::OtherStatement);
         }
 
-        let key = request
-            .trustees
-            .owner(self.owner)
-            .and_then(|owner| owner.key)
-            .ok_or(DecryptFault::NotATrustee)?;
+        let key = request.trustees.owner(self.owner).and_then(|owner| owner.key);
+        let key = key.ok_or(DecryptFault::NotATrustee)?;
         let [people, area] = &request.tallies;
         for (tally, share) in [(people, &self.people), (area, &self.area)] {
             check_share(request.election.phi(), &key, tally, share)?;

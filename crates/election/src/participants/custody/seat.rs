@@ -254,11 +254,8 @@ impl Seat {
         };
 
         let assembled = sorted.assemble(&keys)?;
-        let own = self
-            .index
-            .checked_sub(1)
-            .and_then(|position| assembled.shares.get(position))
-            .ok_or_else(no_member)?;
+        let own_position = self.index.checked_sub(1).ok_or_else(no_member)?;
+        let own = assembled.shares.get(own_position).ok_or_else(no_member)?;
         // Check that the share decrypts and belongs to this joint key before storing it.
         member.open(own.as_bytes(), &assembled.joint)?;
 

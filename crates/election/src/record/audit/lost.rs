@@ -46,11 +46,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 (notice, lost.map(|receipt| (receipt.leaf.index, receipt.leaf.entry)))
             else {
                 let reason = "the receipt does not match the next lost ballot in the log";
-                self.fail(
-                    RecordCheck::Log,
-                    LOST_RECEIPTS,
-                    JsonFault::at(format!("[{at}]"), reason),
-                );
+                let fault = JsonFault::at(format!("[{at}]"), reason);
+                self.fail(RecordCheck::Log, LOST_RECEIPTS, fault);
                 return None;
             };
 

@@ -149,11 +149,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if let Err(fault) = checkpoint.agrees_with(&history.leaf_hashes) {
             self.fail(RecordCheck::Checkpoint, CHECKPOINT, fault);
         } else if size < length {
-            self.fail(
-                RecordCheck::Checkpoint,
-                CHECKPOINT,
-                RecordFault::CheckpointBehind { size, length },
-            );
+            let fault = RecordFault::CheckpointBehind { size, length };
+            self.fail(RecordCheck::Checkpoint, CHECKPOINT, fault);
         }
 
         signed.iter().map(|signed| signed.key.name().to_owned()).collect()
@@ -300,9 +297,6 @@ fn declares_loss(leaf: &[u8], loss: &Loss) -> bool {
 fn counted_on_paper(history: &History, sides: &Sides) -> impl Iterator<Item = u64> {
     let voted: HashSet<Encoding> =
         sides.each().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
-    history
-        .papers
-        .iter()
-        .filter(move |paper| voted.contains(&paper.credential))
-        .map(|paper| paper.index)
+    let doubled = history.papers.iter().filter(move |paper| voted.contains(&paper.credential));
+    doubled.map(|paper| paper.index)
 }

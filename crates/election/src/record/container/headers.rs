@@ -142,9 +142,6 @@ pub(super) fn list_faults(central: &Central, role: &Role) -> Vec<EntryFault> {
         (is_right_kind, HeaderField::Attributes),
         (common.method != STORED || common.packed == common.size, HeaderField::StoredSize),
     ];
-    checks
-        .into_iter()
-        .filter(|(is_allowed, _)| !is_allowed)
-        .map(|(_, field)| EntryFault::Header(field))
-        .collect()
+    let failed = checks.into_iter().filter(|(is_allowed, _)| !is_allowed);
+    failed.map(|(_, field)| EntryFault::Header(field)).collect()
 }

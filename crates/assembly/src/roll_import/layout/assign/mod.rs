@@ -93,12 +93,8 @@ impl Assignment<'_> {
 
     /// The unassigned columns for which `pick` returns a value.
     fn free<T>(&self, pick: impl Fn(Meaning) -> Option<T>) -> Vec<(T, usize)> {
-        let all = self
-            .columns
-            .iter()
-            .zip(&self.meanings)
-            .enumerate()
-            .filter(|(_, (column, _))| column.field.is_none());
+        let with_meanings = self.columns.iter().zip(&self.meanings);
+        let all = with_meanings.enumerate().filter(|(_, (column, _))| column.field.is_none());
         all.filter_map(|(index, (_, meaning))| Some((pick(*meaning)?, index))).collect()
     }
 
@@ -435,12 +431,8 @@ impl Assignment<'_> {
                 Some(Field::Building | Field::Stair | Field::Room | Field::Address)
             )
         };
-        let places = self
-            .columns
-            .iter()
-            .enumerate()
-            .filter(|(_, column)| is_place(column))
-            .map(|(index, _)| index);
+        let place_columns = self.columns.iter().enumerate().filter(|(_, column)| is_place(column));
+        let places = place_columns.map(|(index, _)| index);
         let mut last: Vec<(usize, &str)> = places.chain([index]).map(|index| (index, "")).collect();
 
         let mut seen = BTreeMap::new();

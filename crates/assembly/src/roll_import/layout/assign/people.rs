@@ -150,12 +150,8 @@ impl Assignment<'_> {
         let mut certain = Vec::new();
         let mut possible = Vec::new();
         for (who, index) in self.free(|meaning| meaning.person(field)) {
-            let names = self
-                .meanings
-                .iter()
-                .zip(self.columns.iter().zip(&self.roles))
-                .enumerate()
-                .take(index);
+            let with_roles = self.columns.iter().zip(&self.roles);
+            let names = self.meanings.iter().zip(with_roles).enumerate().take(index);
             let left = names.rev().find_map(|(at, (meaning, (column, role)))| match meaning {
                 Meaning::Person(Field::Name, who) => {
                     Some((at, *who, (column.field == Some(Field::Name)).then_some(*role)))
@@ -163,11 +159,8 @@ impl Assignment<'_> {
                 _ => None,
             });
             let is_beside = |name| {
-                self.meanings
-                    .iter()
-                    .take(index)
-                    .skip(name)
-                    .all(|own| matches!(own, Meaning::Person(..)))
+                let mut between = self.meanings.iter().take(index).skip(name);
+                between.all(|own| matches!(own, Meaning::Person(..)))
             };
 
             match (who, left) {

@@ -24,11 +24,8 @@ impl Assignment<'_> {
 
     /// Finds the non-empty column whose heading best matches a field.
     fn find_by_heading(&self, field: Field) -> Option<usize> {
-        self.candidates_for(field)
-            .into_iter()
-            .filter(|(_, index)| !self.is_empty(*index))
-            .min()
-            .map(|(_, index)| index)
+        let candidates = self.candidates_for(field).into_iter();
+        candidates.filter(|(_, index)| !self.is_empty(*index)).min().map(|(_, index)| index)
     }
 
     fn has_heading(&self, index: usize, words: &[&str]) -> bool {
@@ -87,11 +84,8 @@ impl Assignment<'_> {
             .filter(|index| self.has_addresses(*index) && self.could_identify_flats(&[*index]));
         let headed = self.find_by_heading(Field::Address);
         found.max_by_key(|index| {
-            (
-                self.has_heading(*index, &["坐落", "座落"]),
-                self.is_about_property(*index),
-                Some(*index) == headed,
-            )
+            let is_location = self.has_heading(*index, &["坐落", "座落"]);
+            (is_location, self.is_about_property(*index), Some(*index) == headed)
         })
     }
 
