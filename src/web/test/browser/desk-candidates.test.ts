@@ -180,9 +180,18 @@ test('after the announcement, the chair gets from a nomination to striking the c
   await page.getByRole('link', { name: '丁建国' }).click();
   await page.getByRole('button', { name: '更多', exact: true }).click();
   await page.getByRole('link', { name: '去登记除名' }).click();
+
+  const dialog = page.getByRole('dialog');
+  await page.getByRole('button', { name: '登记退出或除名 王桂兰' }).click();
+  await dialog.getByLabel('不符合任职条件').check();
+  await dialog.getByLabel('原因').fill('已经卖房');
+  await dialog.getByRole('button', { name: '取消' }).click();
+
   await page.getByRole('button', { name: '登记退出或除名 丁建国' }).click();
-  await page.getByRole('radio').first().check();
-  await page.getByRole('dialog').getByRole('button', { name: '登记退出或除名' }).click();
+  await expect(dialog.getByLabel('原因')).toHaveValue('');
+  await expect(dialog.getByRole('radio', { checked: true })).toHaveCount(0);
+  await dialog.getByRole('radio').first().check();
+  await dialog.getByRole('button', { name: '登记退出或除名' }).click();
 
   await expect(page.getByRole('button', { name: /^登记退出或除名/ })).toHaveCount(5);
   await inspect(page, 'candidates-strike');

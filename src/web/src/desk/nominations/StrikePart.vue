@@ -3,7 +3,7 @@
  * Strikes off candidates who withdraw or cannot serve (退出和除名). The ballot cannot change after the announcement, so
  * their names stay on it, but they cannot win a seat.
  */
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { Form } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
@@ -52,6 +52,10 @@ const misprinted = computed(() => candidates.value[misprintedIndex.value ?? -1])
 const selectedIndex = ref<number>();
 const cause = ref<'' | 'withdrew' | 'ineligible' | 'died'>('');
 const reason = ref('');
+watch(selectedIndex, () => {
+  cause.value = '';
+  reason.value = '';
+});
 
 async function strike(key: Form['key']): Promise<void> {
   const candidate = selectedIndex.value;
