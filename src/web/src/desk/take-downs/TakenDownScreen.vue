@@ -91,6 +91,7 @@ function resetAndReload(): void {
     <TakeDownButton
       v-if="target"
       :id="target.id"
+      :key="`${target.subject}/${target.id}`"
       :subject="target.subject"
       :has-files="target.subject !== 'petition'"
       @done="resetAndReload"
