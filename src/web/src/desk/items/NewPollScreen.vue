@@ -151,6 +151,9 @@ function startElection(): void {
   if (draft.fields.convener === 'owners_committee') draft.fields.convener = 'renewal_group';
 }
 
+/** Templates share placeholders, so the values entered for one must not appear in the next. */
+const closeTemplate = (): void => void Object.assign(draft.fields, { template: '', values: {}, amount: null });
+
 function addTemplateQuestion({ name, subject, companyDecision, wording, needs }: Template): void {
   const { fields } = draft;
   if (!fields.begun) startDraft('owners_committee', { ...titleFor(name) });
@@ -163,7 +166,7 @@ function addTemplateQuestion({ name, subject, companyDecision, wording, needs }:
     amount: needs === 'amount' ? fields.amount : null,
   });
 
-  Object.assign(fields, { template: '', values: {}, amount: null });
+  closeTemplate();
   isTemplateListOpen.value = false;
 }
 
@@ -207,7 +210,7 @@ const [create, { sending, problem, wrong, key }] = useAction(async (text: PollTe
       v-model:amount="draft.fields.amount"
       :template="template"
       @done="addTemplateQuestion(template)"
-      @back="draft.fields.template = ''"
+      @back="closeTemplate"
     />
     <form v-else-if="draft.fields.begun" @submit.prevent="create(draft.fields)">
       <FormProblem :problem="problem" />
