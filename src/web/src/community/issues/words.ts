@@ -180,7 +180,7 @@ export const ISSUE_FORM = {
 };
 
 /** The labels of the form for an objection to a consultation. */
-export const OBJECTION_FORM = {
+export const OBJECTION_FORM: typeof ISSUE_FORM = {
   ...ISSUE_FORM,
   heading: bilingual('提异议', 'Object'),
   text: bilingual('您的异议', 'Your objection'),

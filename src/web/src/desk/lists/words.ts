@@ -3,6 +3,7 @@ import { withTitles } from '../../base/titles.ts';
 import { hasTimeOfDay } from '../../community/lists/list.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { day, deadline, moment } from '../calendar.ts';
+import type { TEXTS as POLL_SCOPE_TEXTS } from '../scope/words.ts';
 import type { Household, NamedList, RecordedResponse } from './list.ts';
 
 const STATES: Readonly<Record<NamedList['state'], Bilingual>> = {
@@ -407,9 +408,9 @@ export const SCOPE_TEXTS = {
     '人数和面积只算范围内的房屋。',
     'Only flats within this scope count towards the totals of voters and area.',
   ),
-  describeScope: (scope: readonly Part[]): Bilingual =>
+  named: (scope: readonly Part[]): Bilingual =>
     bilingual(`范围：${extentSaid(scope).zh}`, `Who is asked: ${extentSaid(scope).en}`),
-};
+} satisfies Partial<typeof POLL_SCOPE_TEXTS>;
 
 export const RESPONSE_STATES = {
   replaced: bilingual('已被取代', 'replaced'),

@@ -65,7 +65,7 @@ export const MORE_PROMPT = {
     '您给的已经核对过，结果在最上面。还有别的，可以在这里打开。',
     'The result is at the top of the page. If you saved other receipts or checkpoints, open them here.',
   ),
-};
+} satisfies Partial<typeof RECEIPT_PROMPT>;
 
 const FAULTS: Readonly<Record<EvidenceCheck, Bilingual>> = {
   container: bilingual('压缩包损坏了，或夹带了别的东西', 'The zip is damaged or contains hidden data'),
