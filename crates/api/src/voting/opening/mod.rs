@@ -145,7 +145,7 @@ async fn prepare_opening(
     }
 
     let service = call.shared_service();
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewOpening { extend_until, cosigners, service_key } = body.read()?;
         let extend_until = match extend_until {
             Some(until) => {

@@ -238,7 +238,7 @@ fn reissue_slip(
     path: PathParams<VoterPath>,
     body: Body<NewSlip>,
 ) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         slips::reissue_slip(ctx, access, &poll, path.number, body.read()?.because)?;
         Ok(reply::no_content())
     })
@@ -255,7 +255,7 @@ fn reissue_slip(
 #[responds(202, "Queued", Message)]
 fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write_with_checked_lock(NO_BODY, move |ctx, access, poll| {
+    call.write_with_lock(NO_BODY, move |ctx, access, poll| {
         slip_origins::record(ctx, &poll.row.id, service.web_origin())?;
         reply::json(202, &Message::from(remote::send(ctx, access, &poll, path.number)?))
     })
@@ -269,7 +269,7 @@ fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
 #[operation_id = "void"]
 #[responds(204, "Voided")]
 fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         slips::void(ctx, access, &poll, path.number, body.read()?.because)?;
         Ok(reply::no_content())
     })

@@ -127,7 +127,7 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
 #[responds(201, "The new invitations", TeamInvitations)]
 fn name_team(call: StaffCall, body: Body<NewTeam>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewTeam { chair_side, colleagues: [first, second], key_holders, anew } = body.read()?;
         let colleagues = [first.into_colleague()?, second.into_colleague()?];
         let input = TeamInput { chair_side, colleagues, key_holders, restart: anew };

@@ -130,7 +130,7 @@ fn load_ceremony(ctx: &mut Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
 #[responds(201, "The trustees' links, which are shown only once", TrusteeLinks)]
 fn appoint_trustees(call: StaffCall, body: Body<NewTrustees>) -> PendingAnswer {
     let service = call.shared_service();
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
         let names =
             trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart };

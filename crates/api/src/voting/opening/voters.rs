@@ -101,7 +101,7 @@ async fn freeze_voters(
         write_voter_batches(&call, &path, list).await?;
     }
 
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let prepared = prepared.as_ref().map_err(|refusal| *refusal)?;
         voters_reply(201, voters::freeze(ctx, access, &poll, prepared)?)
     })

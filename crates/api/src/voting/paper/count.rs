@@ -375,7 +375,7 @@ fn describe_draft(call: StaffCall, body: Body<PaperDraft>) -> PendingAnswer {
 #[operation_id = "tally"]
 #[responds(200, "Entered", Papers)]
 fn submit_totals(call: StaffCall, body: Body<PaperTally, LARGE_BODY_LIMIT>) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let PaperTally { pile, questions, method } = body.read()?;
         let method = method.unwrap_or(CountMethod::Independent);
         let tally = paper_count::Tally { pile: pile.into(), questions: convert_all(questions) };
@@ -435,7 +435,7 @@ async fn upload_scan(call: StaffCall, payload: Payload) -> Answer {
     call.check_poll_access().await?;
 
     let scan = call.receive_upload(payload, files::Kind::PaperSheet).await?;
-    call.write_with_checked_lock(Bytes::from(scan.digest()), move |ctx, access, poll| {
+    call.write_with_lock(Bytes::from(scan.digest()), move |ctx, access, poll| {
         reply::json(200, &PaperScan { scan: paper_count::save_scan(ctx, access, &poll, &scan)? })
     })
     .await
@@ -471,7 +471,7 @@ async fn show_scan(call: StaffCall) -> Answer {
 #[operation_id = "seal"]
 #[responds(200, "Sealed", SealedSheet)]
 fn seal_count(call: StaffCall, body: Body<PaperScan>) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, mut poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, mut poll| {
         let sheet = paper_count::seal(ctx, access, &mut poll, &body.read()?.scan)?;
         reply::json(200, &SealedSheet { sheet: sheet.to_string() })
     })

@@ -254,7 +254,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[operation_id = "print"]
 #[responds(201, "Printed", PaperSerials)]
 fn create_papers(call: StaffCall, body: Body<NewPapers>) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let serials = paper::create_stock(ctx, access, &poll, body.read()?.count)?;
         reply::json(201, &PaperSerials { serials: serials.iter().map(Serial::grouped).collect() })
     })
@@ -268,7 +268,7 @@ fn create_papers(call: StaffCall, body: Body<NewPapers>) -> PendingAnswer {
 #[operation_id = "issue"]
 #[responds(200, "The issued ballots, with the details on their labels", IssuedPaperList)]
 fn issue_papers(call: StaffCall, body: Body<NewIssue>) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let NewIssue {
             voters,
             again: reissue,
@@ -301,7 +301,7 @@ fn issue_papers(call: StaffCall, body: Body<NewIssue>) -> PendingAnswer {
 #[operation_id = "hand_over"]
 #[responds(200, "The ballot and its voter", IssuedPaperView)]
 fn record_handover(call: StaffCall, body: Body<PaperSerialBody>) -> PendingAnswer {
-    call.write_with_checked_lock(body.raw_bytes(), move |ctx, access, poll| {
+    call.write_with_lock(body.raw_bytes(), move |ctx, access, poll| {
         let issued = paper::record_handover(ctx, access, &poll, &body.read()?.serial)?;
         reply::json(200, &IssuedPaperView::from(issued))
     })

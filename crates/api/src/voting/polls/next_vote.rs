@@ -151,7 +151,7 @@ fn begin_next_vote(
 #[operation_id = "begin_revote"]
 #[responds(201, "Started", Poll, headers("ETag"))]
 fn create_revote(call: StaffCall) -> PendingAnswer {
-    call.write_with_checked_lock(NO_BODY, move |ctx, access, tied_poll| {
+    call.write_with_lock(NO_BODY, move |ctx, access, tied_poll| {
         poll_reply(201, &ties::create_revote(ctx, access, &tied_poll)?)
     })
 }
@@ -165,7 +165,7 @@ fn create_revote(call: StaffCall) -> PendingAnswer {
 #[route(POST, "/api/v1/communities/{community}/polls/{poll}/run-off")]
 #[responds(201, "A draft", Poll, headers("ETag"))]
 fn create_run_off(call: StaffCall) -> PendingAnswer {
-    call.write_with_checked_lock(NO_BODY, move |ctx, access, first_round| {
+    call.write_with_lock(NO_BODY, move |ctx, access, first_round| {
         poll_reply(201, &ties::create_run_off(ctx, access, &first_round)?)
     })
 }
@@ -184,7 +184,7 @@ fn create_run_off(call: StaffCall) -> PendingAnswer {
 #[operation_id = "begin_again"]
 #[responds(201, "A draft", Poll, headers("Location", "ETag"))]
 fn restart_poll(call: StaffCall) -> PendingAnswer {
-    call.write_with_checked_lock(NO_BODY, move |ctx, access, last| {
+    call.write_with_lock(NO_BODY, move |ctx, access, last| {
         let poll = restart::restart(ctx, access, &last)?;
         draft_reply(&poll)
     })

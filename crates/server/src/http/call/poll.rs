@@ -39,15 +39,6 @@ impl StaffCall {
         self.write(body, job)
     }
 
-    /// Like [`Self::write_with_lock`], but takes the lock only if the caller may load the poll.
-    pub fn write_with_checked_lock<F>(self, body: Bytes, job: F) -> PendingAnswer
-    where
-        F: Fn(&mut Context<'_>, &CommunityAccess, LockedPoll) -> Result<Reply> + Send + 'static,
-    {
-        let job = self.pass_poll(load_and_lock, Box::new(job));
-        self.write(body, job)
-    }
-
     /// Like [`Self::query_value`], but loads the poll for `job`.
     pub async fn query_value_with_poll<T, F>(&self, job: F) -> Result<T, Problem>
     where
@@ -82,13 +73,4 @@ impl StaffCall {
             job(ctx, access, poll)
         })
     }
-}
-
-fn load_and_lock(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    id: &PollId,
-) -> Result<LockedPoll, Error> {
-    polls::load(ctx, access, id)?;
-    polls::lock(ctx, access, id)
 }
