@@ -1,6 +1,7 @@
 //! Compares the rows of one unit with each other.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::iter;
 
 use yepiao_election::roll::{AreaBasis, DeveloperHolding, Identity, UnitAddress, UnitUse};
 use yepiao_election::weight::{SquareMetres, exact_sum};

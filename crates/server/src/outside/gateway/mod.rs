@@ -47,7 +47,6 @@ use webhook::Webhook;
 use yepiao_assembly::message::set::{CodeUse, Registration, TemplateSet};
 use yepiao_assembly::message::template::{Rendered, Template};
 use yepiao_assembly::message::text::Values;
-use yepiao_election::language;
 use yepiao_flows::base::secrets::{Secrets, SmsKeys};
 use yepiao_flows::owners::messages::Coverage;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
