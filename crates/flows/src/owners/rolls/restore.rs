@@ -3,7 +3,7 @@
 //! A restore keeps the registrations that were confirmed after that version, as an import does.
 //! Their owners hold a receipt, so only undoing the claim, which tells them, takes one back.
 
-use yepiao_election::roll::{Change, HolderRow, Roll};
+use yepiao_election::roll::Change;
 use yepiao_store::base::stored_bytes::UNIT_BYTES;
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{claim, roll};
@@ -22,7 +22,7 @@ use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::kept::{KeptUnit, carry_registrations};
 use crate::owners::rolls::registrations::{self, Registration, is_made_by};
 use crate::owners::rolls::unknown;
-use crate::owners::rolls::version::{Version, latest, lock_latest_version};
+use crate::owners::rolls::version::{Version, latest, load_roll, lock_latest_version};
 
 /// A restoration that is computed, but not written yet.
 pub struct PreparedRestoration {
@@ -154,33 +154,17 @@ pub fn predict_restoration(
     let base = latest(ctx, community)?.ok_or(Error::NotFound)?;
     let Plan { units, kept_units, .. } = plan_restoration(ctx, &old, &base)?;
 
-    let mut changes = list_changes(ctx, &base, &units)?;
+    let mut changes = {
+        let (_, before) = load_roll(ctx, community, &base.id)?;
+        let after =
+            Unit::build_roll(&units, old.counting()).map_err(|_| Refusal::RollContradicts)?;
+        unknown::list_labelled_changes(&before, &after)
+    };
     let changed_units = changes.len();
     changes.truncate(MAX_LISTED_UNITS);
 
     let effects = effects::predict(ctx, &base, old.counting(), units, GivenPhones::new())?;
     Ok(Prediction { effects, changed_units, changes, kept_units })
-}
-
-/// Lists how `units` differ from a version. Only those that differ are built into rolls, because two
-/// whole rolls beside the units would be the service's largest use of memory.
-fn list_changes(ctx: &mut Context<'_>, base: &Version, units: &[Unit]) -> Result<Vec<Change>> {
-    let mut new_units: HashMap<_, _> = units.iter().map(|unit| (&unit.address, unit)).collect();
-    let mut old_rows = Vec::new();
-    Unit::for_each_in_version(ctx, &base.community_id, base.number, |_, old| {
-        if new_units.get(&old.address) == Some(&&old) {
-            new_units.remove(&old.address);
-        } else {
-            old_rows.extend(old.rows());
-        }
-    })?;
-
-    let build = |rows: Vec<HolderRow>| {
-        Roll::build(&rows, base.counting()).map_err(|_| Refusal::RollContradicts)
-    };
-    let before = build(old_rows)?;
-    let after = build(new_units.into_values().flat_map(Unit::rows).collect())?;
-    Ok(unknown::list_labelled_changes(&before, &after))
 }
 
 pub(super) fn load_units(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<Unit>> {
