@@ -78,9 +78,7 @@ pub fn get(conn: &mut Connection, id: &PollId) -> Result<Poll> {
 /// To avoid deadlocks, a community must be locked before its polls and audit chain. It is locked
 /// here because the transaction may go on to change the roll or the committee.
 pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
-    let community_id: Option<CommunityId> =
-        polls::table.find(id).select(polls::community_id).first_optional(conn)?;
-    let Some(community_id) = community_id else { return Ok(false) };
+    let Some(community_id) = community_of(conn, id)? else { return Ok(false) };
     community::lock(conn, &community_id)?;
 
     // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
@@ -89,6 +87,10 @@ pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
         .set(polls::next_step.eq(polls::next_step))
         .execute(conn)?
         == 1)
+}
+
+pub fn community_of(conn: &mut Connection, id: &PollId) -> Result<Option<CommunityId>> {
+    polls::table.find(id).select(polls::community_id).first_optional(conn)
 }
 
 pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<PollId>> {

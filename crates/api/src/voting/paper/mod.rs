@@ -324,7 +324,6 @@ fn receive_paper(
     body: Body<ReturnedPaperBody>,
 ) -> PendingAnswer {
     call.write_or_refuse(body.raw_bytes(), move |ctx, access| {
-        polls::load(ctx, access, &path.poll)?;
         let poll = polls::lock(ctx, access, &path.poll)?;
 
         let ReturnedPaperBody { serial, envelope, ballot_box } = body.read()?;

@@ -8,7 +8,7 @@ use yepiao_store::voting::poll;
 use crate::voting::convening::polls::{
     Poll, load, load_as_system, load_public, retry_refused_steps,
 };
-use crate::{CommunityAccess, Context, Refusal, Result, reactions};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, reactions};
 
 /// A poll that this transaction has created, or has read after locking it and its community. Nobody
 /// else can change it or submit an objection until the transaction ends.
@@ -67,6 +67,10 @@ impl<'a> From<&'a LockedPoll> for Entity<'a> {
 
 /// Like [`load`], but locks the poll.
 pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<LockedPoll> {
+    // Checked first, so that staff cannot hold another community's lock.
+    if poll::community_of(ctx.conn, id)?.as_ref() != Some(access.community()) {
+        return Err(Error::NotFound);
+    }
     poll::lock(ctx.conn, id)?;
     retry_refused_steps(ctx, id)?;
 
