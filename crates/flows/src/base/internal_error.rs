@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn an_inconsistency_names_the_entity_and_its_id() {
-        let poll = yepiao_store::ids::PollId::new("0195");
+        let poll = PollId::new("0195");
 
         let no_log = None::<()>.or_inconsistent(&poll, "has no log").unwrap_err();
         let no_voter = inconsistent(Entity::part(&poll, "voter", 12), "does not exist");

@@ -234,16 +234,13 @@ mod tests {
             conn.batch_execute(text).unwrap();
         }
 
-        let row = crate::accounts::invitation::find_valid(
-            &mut conn,
-            "d",
-            crate::Timestamp::from_millis(8),
-        )
-        .unwrap()
-        .unwrap();
+        let row =
+            crate::accounts::invitation::find_valid(&mut conn, "d", Timestamp::from_millis(8))
+                .unwrap()
+                .unwrap();
         assert_eq!(
             (row.id.as_str(), row.created_at, row.name.as_deref()),
-            ("i", crate::Timestamp::from_millis(1), Some("王小明"))
+            ("i", Timestamp::from_millis(1), Some("王小明"))
         );
     }
 
