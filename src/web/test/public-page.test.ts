@@ -146,25 +146,25 @@ describe('parts', () => {
 
 describe('words', () => {
   const source = (path: string): string => readFileSync(new URL(`../../../crates/${path}`, import.meta.url), 'utf8');
-  const wordsIn = (path: string): string[] => [...source(path).matchAll(/Self::\w+(?: \{ \.\. \})? => "(\w+)"/g)].map((match) => match[1] as string);
+  const variants = (path: string, name: string): string[] => {
+    const [, body = ''] = new RegExp(`pub enum ${name} \\{([^}]*)\\}`).exec(source(path)) ?? [];
+    return [...body.matchAll(/^ {4}([A-Z]\w+),/gm)].map(([, variant = '']) => variant.replace(/(?<!^)[A-Z]/g, '_$&').toLowerCase());
+  };
 
   it('for every rule, state, notice and part', () => {
     const keys = [...source('election/src/rules/national.toml').matchAll(/^\[(\w+)\]$/gm)].map((match) => match[1] as string);
     expect(keys.length).toBeGreaterThan(20);
     expect(keys.filter((key) => !(key in KEYS))).toEqual([]);
-    const states = wordsIn('assembly/src/course/phase.rs').filter((state) => state !== 'draft');
+    const states = variants('assembly/src/course/phase.rs', 'Phase').filter((state) => state !== 'draft');
     expect(states.length).toBeGreaterThan(10);
     expect(states.filter((state) => !(state in STATES))).toEqual([]);
-    const kinds = wordsIn('assembly/src/notice/kind.rs');
+    const kinds = variants('assembly/src/notice/kind.rs', 'Kind');
     expect(kinds.length).toBeGreaterThan(14);
     expect(Object.keys(KINDS).filter((kind) => !kinds.includes(kind))).toEqual([]);
   });
 
   it('for every verdict', () => {
-    const verdicts = ['matter', 'committee'].flatMap((file) => {
-      const [, own = ''] = /pub enum \w+Verdict \{([^}]*)\}/.exec(source(`election/src/outcome/${file}.rs`)) ?? [];
-      return [...own.matchAll(/^ {4}([A-Z]\w+),/gm)].map(([, name = '']) => name.replace(/(?<!^)[A-Z]/g, '_$&').toLowerCase());
-    });
+    const verdicts = ['matter', 'committee'].flatMap((file) => variants(`election/src/outcome/${file}.rs`, '\\w+Verdict'));
     expect(verdicts.length).toBe(9);
     expect(verdicts.filter((verdict) => !(verdict in VERDICTS))).toEqual([]);
   });
