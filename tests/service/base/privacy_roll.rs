@@ -143,11 +143,8 @@ fn assert_no_leaks(server: Server) {
     }
 
     // Check what a stolen database file would reveal.
-    if let Some(path) = server.database().strip_prefix("sqlite:") {
-        for end in ["", "-wal"] {
-            let bytes = std::fs::read(format!("{path}{end}")).unwrap_or_default();
-            assert_not_leaked("the database", &String::from_utf8_lossy(&bytes), &PERSONAL);
-        }
+    if let Some(text) = server.raw_database() {
+        assert_not_leaked("the database", &text, &PERSONAL);
     }
 
     let log = server.stop_and_read_log();

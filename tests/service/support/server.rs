@@ -538,12 +538,18 @@ impl Server {
 
     /// Returns the raw contents of the SQLite files, as someone who stole the disk would see them.
     /// Returns `None` on PostgreSQL.
-    pub(crate) fn raw_database(&self) -> Option<String> {
+    pub(crate) fn database_bytes(&self) -> Option<Vec<u8>> {
         let path = self.database.strip_prefix("sqlite:")?;
-        let mut bytes = std::fs::read(path).unwrap();
-        // The WAL file may not exist.
-        bytes.extend(std::fs::read(format!("{path}-wal")).unwrap_or_default());
-        Some(String::from_utf8_lossy(&bytes).into_owned())
+        // The log comes first, or a checkpoint between the two reads could hide its pages. It may
+        // not exist.
+        let mut bytes = std::fs::read(format!("{path}-wal")).unwrap_or_default();
+        bytes.extend(std::fs::read(path).unwrap());
+        Some(bytes)
+    }
+
+    /// Like [`Self::database_bytes`], as text.
+    pub(crate) fn raw_database(&self) -> Option<String> {
+        Some(String::from_utf8_lossy(&self.database_bytes()?).into_owned())
     }
 
     /// The PostgreSQL database, for simulating outages.

@@ -1010,19 +1010,16 @@ fn a_stolen_database_reveals_no_nominee_data() {
         election.nominate("101", &with_field(form(), "occupation", json!("水务局退休工程师")));
     nominee.asks(&server, "POST", "/photo").raw("image/jpeg", &photo(60, 40)).send().ok(200);
 
-    let path = server.database().strip_prefix("sqlite:").unwrap().to_owned();
-    for end in ["", "-wal"] {
-        let bytes = std::fs::read(format!("{path}{end}")).unwrap_or_default();
-        for (what, value) in [
-            ("name", "张三".as_bytes()),
-            ("phone", b"13900000001"),
-            ("occupation", "水务局退休工程师".as_bytes()),
-            ("plans", "先修水泵".as_bytes()),
-            ("secret", nominee.secret.as_bytes()),
-            ("photo", &[0xff, 0xd8, 0xff, 0xe0]),
-        ] {
-            assert!(!contains(&bytes, value), "{what}");
-        }
+    let bytes = server.database_bytes().unwrap();
+    for (what, value) in [
+        ("name", "张三".as_bytes()),
+        ("phone", b"13900000001"),
+        ("occupation", "水务局退休工程师".as_bytes()),
+        ("plans", "先修水泵".as_bytes()),
+        ("secret", nominee.secret.as_bytes()),
+        ("photo", &[0xff, 0xd8, 0xff, 0xe0]),
+    ] {
+        assert!(!contains(&bytes, value), "{what}");
     }
 }
 

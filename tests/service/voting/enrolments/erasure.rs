@@ -100,13 +100,7 @@ fn an_erased_photo_is_left_in_no_file_of_the_database() {
 
     let row = "file_contents WHERE id IN (SELECT id FROM files WHERE owner_id LIKE '%/photo')";
     let ciphertext = read_text(server, "substr(sealed, 100, 60)", row);
-    let database = server.database().strip_prefix("sqlite:").unwrap();
-    // A checkpoint can move the photo from the log to the database between the two reads.
-    let is_stored = || {
-        [format!("{database}-wal"), database.to_owned()]
-            .iter()
-            .any(|file| contains(&std::fs::read(file).unwrap(), ciphertext.as_bytes()))
-    };
+    let is_stored = || contains(&server.database_bytes().unwrap(), ciphertext.as_bytes());
     assert!(is_stored());
 
     registration.withdraw().ok(204);
