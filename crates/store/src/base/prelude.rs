@@ -6,12 +6,14 @@
 //! each type of row. The compiler still checks columns and rows, and prepared statements are still
 //! cached, by their SQL.
 
+use std::cell::OnceCell;
 use std::marker::PhantomData;
 
 use diesel::OptionalExtension as _;
+use diesel::backend::Backend;
 use diesel::dsl::Limit;
 pub(crate) use diesel::expression_methods::*;
-use diesel::query_builder::{AsQuery, AstPass, Query, QueryFragment, QueryId};
+use diesel::query_builder::{AsQuery, AstPass, Query, QueryBuilder as _, QueryFragment, QueryId};
 use diesel::query_dsl::methods::{LimitDsl, LoadQuery};
 pub(crate) use diesel::{
     AsChangeset, Insertable, JoinOnDsl, QueryDsl, QueryResult, Queryable, QueryableByName,
@@ -22,12 +24,40 @@ use crate::base::connection::{AnyConnection, MultiBackend};
 pub(crate) use crate::ids::*;
 pub(crate) use crate::{Connection, Result, Timestamp, column_enum, table};
 
+type SqlBuilder = <MultiBackend as Backend>::QueryBuilder;
+
 /// Any statement whose rows have the SQL type `R`.
-pub(crate) struct BoxedStatement<'q, R>(Box<dyn QueryFragment<MultiBackend> + 'q>, PhantomData<R>);
+pub(crate) struct BoxedStatement<'q, R> {
+    query: Box<dyn QueryFragment<MultiBackend> + 'q>,
+    sql: OnceCell<String>,
+    rows: PhantomData<R>,
+}
+
+impl<'q, R> BoxedStatement<'q, R> {
+    fn new(query: Box<dyn QueryFragment<MultiBackend> + 'q>) -> Self {
+        Self { query, sql: OnceCell::new(), rows: PhantomData }
+    }
+}
 
 impl<R> QueryFragment<MultiBackend> for BoxedStatement<'_, R> {
     fn walk_ast<'b>(&'b self, pass: AstPass<'_, 'b, MultiBackend>) -> QueryResult<()> {
-        self.0.walk_ast(pass)
+        self.query.walk_ast(pass)
+    }
+
+    /// `MultiConnection` asks for the SQL in each of its passes over a statement, so it is kept.
+    fn to_sql(&self, out: &mut SqlBuilder, backend: &MultiBackend) -> QueryResult<()> {
+        if let Some(sql) = self.sql.get() {
+            out.push_sql(sql);
+            return Ok(());
+        }
+
+        let mut builder = match out {
+            SqlBuilder::Postgres(_) => SqlBuilder::Postgres(Default::default()),
+            SqlBuilder::Sqlite(_) => SqlBuilder::Sqlite(Default::default()),
+        };
+        self.query.to_sql(&mut builder, backend)?;
+        out.push_sql(self.sql.get_or_init(|| builder.finish()));
+        Ok(())
     }
 }
 
@@ -46,7 +76,7 @@ fn erase<'q, Q>(query: Q) -> BoxedStatement<'q, Q::SqlType>
 where
     Q: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
 {
-    BoxedStatement(Box::new(query.as_query()), PhantomData)
+    BoxedStatement::new(Box::new(query.as_query()))
 }
 
 /// The methods of [`diesel::RunQueryDsl`] that we use. Each one turns the query into a trait object
@@ -57,7 +87,7 @@ pub(crate) trait RunTypeErased: Sized {
     where
         Self: QueryFragment<MultiBackend>,
     {
-        Ok(diesel::RunQueryDsl::execute(BoxedStatement::<()>(Box::new(self), PhantomData), conn)?)
+        Ok(diesel::RunQueryDsl::execute(BoxedStatement::<()>::new(Box::new(self)), conn)?)
     }
 
     /// Like `execute`, where the number of changed rows does not matter.
