@@ -1,8 +1,8 @@
 //! Sets the clock and runs the jobs that are due. Exists only under `serve --test-simulation`, so
 //! it is not in the OpenAPI document.
 
+use actix_web::HttpResponse;
 use actix_web::http::Method;
-use actix_web::{HttpResponse, web};
 use serde_json::json;
 use yepiao_server::background::on_demand;
 use yepiao_server::prelude::*;
@@ -21,9 +21,10 @@ pub(crate) struct StepBody {
     elapsed: Option<bool>,
 }
 
-async fn step(call: Call, service: web::Data<Service>, body: Body<StepBody>) -> Answer {
+async fn step(call: Call, body: Body<StepBody>) -> Answer {
     let body = call.read_body(&body)?;
 
+    let service = call.shared_service();
     let run = move || move_clock(&service, &body).map(|()| on_demand::run_due_jobs(&service));
     let failures = call.wait_for(run).await?.map_err(|error| call.problem(error.into()))?;
 

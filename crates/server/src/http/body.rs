@@ -1,13 +1,12 @@
 //! Request bodies: JSON of limited size, parsed only after the caller's permissions were checked.
 
 use std::marker::PhantomData;
-use std::pin::Pin;
 use std::time::Duration;
 
 use actix_web::http::header::{AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE};
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
-use actix_web::{FromRequest, HttpRequest, dev};
+use actix_web::{FromRequest as _, HttpRequest, dev};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_path_to_error::{Path, Segment};
 
@@ -56,37 +55,27 @@ pub struct Body<T, const MAX: usize = DEFAULT_MAX_BYTES> {
 
 impl<T, const MAX: usize> Clone for Body<T, MAX> {
     fn clone(&self) -> Self {
-        Self { bytes: self.bytes.clone(), marker: PhantomData }
+        Self::new(self.bytes.clone())
     }
 }
 
-impl<T, const MAX: usize> FromRequest for Body<T, MAX> {
-    type Error = actix_web::Error;
-    type Future = Pin<Box<dyn Future<Output = Result<Self, Self::Error>>>>;
-
-    fn from_request(request: &HttpRequest, payload: &mut dev::Payload) -> Self::Future {
-        let bytes = receive_body(request.clone(), payload.take(), MAX);
-        Box::pin(async { Ok(Self { bytes: bytes.await?, marker: PhantomData }) })
-    }
-}
-
-/// Receives at most `max_bytes` bytes. Not generic, so that it is compiled once.
-async fn receive_body(
-    request: HttpRequest,
-    mut payload: dev::Payload,
+/// Receives at most `max_bytes` bytes.
+pub(super) async fn receive_body(
+    request: &HttpRequest,
+    payload: &mut dev::Payload,
     max_bytes: usize,
 ) -> actix_web::Result<Result<Bytes, Code>> {
-    let media_type = header_text(&request, CONTENT_TYPE).split(';').next().unwrap_or("");
+    let media_type = header_text(request, CONTENT_TYPE).split(';').next().unwrap_or("");
     let is_json = media_type.trim().eq_ignore_ascii_case("application/json");
-    let payload = Payload::from_request(&request, &mut payload).await?;
+    let payload = Payload::from_request(request, payload).await?;
 
     let mut permit = None;
     if let Some(service) = request.app_data::<Data<Service>>()
         && max_bytes > DEFAULT_MAX_BYTES
-        && needs_permit(&request, service)
+        && needs_permit(request, service)
     {
-        let address = middleware::client_address(&request, service.proxy_count);
-        match service.uploads.json_body_slots.acquire(address, announced_length(&request)).await {
+        let address = middleware::client_address(request, service.proxy_count);
+        match service.uploads.json_body_slots.acquire(address, announced_length(request)).await {
             Ok(slot) => permit = Some(slot),
             Err(code) => return Ok(Err(code)),
         }
@@ -100,7 +89,7 @@ async fn receive_body(
         Ok(Ok(Ok(_))) => Err(Code::NotJson),
         // A truncated body closes the connection, so fail at once. A later reply would no longer
         // reach the client.
-        Ok(Ok(Err(_))) => return Err(Problem::new(&request, Code::BadRequest).into()),
+        Ok(Ok(Err(_))) => return Err(Problem::new(request, Code::BadRequest).into()),
         Ok(Err(_)) => Err(Code::TooLarge),
         Err(_) => Err(Code::TooSlow),
     })
@@ -135,6 +124,10 @@ impl<T: DeserializeOwned + ToSchema, const MAX: usize> Body<T, MAX> {
 }
 
 impl<T, const MAX: usize> Body<T, MAX> {
+    pub(super) fn new(bytes: Result<Bytes, Code>) -> Self {
+        Self { bytes, marker: PhantomData }
+    }
+
     /// The raw bytes, if the content type is JSON and the size is within the limit. Used for signed
     /// bodies.
     pub fn try_bytes(&self) -> Result<Bytes, Code> {

@@ -7,6 +7,7 @@ pub mod call;
 pub mod cors;
 pub mod document;
 pub mod download;
+pub mod extract;
 pub mod handler_error;
 pub(crate) mod headers;
 pub mod known_routes;

@@ -4,20 +4,18 @@
 //! compile them for each route.
 
 use std::any::Any;
-use std::future::Future;
-use std::pin::Pin;
 use std::rc::Rc;
 
-use actix_web::dev::Payload;
 use actix_web::http::Method;
-use actix_web::{FromRequest, Handler, HttpRequest, HttpResponse, Resource, guard, web};
+use actix_web::{Handler, HttpRequest, Resource, guard, web};
 use utoipa::openapi::OpenApi;
 use utoipa::openapi::path::Operation;
 
 use crate::http::access::{Access, Declaration, Declares, Policy};
-use crate::http::call::Answer;
+use crate::http::call::{Answer, PendingAnswer};
 use crate::http::document::endpoint::{Endpoint, Schemas};
 use crate::http::document::{self, Argument, Inputs};
+use crate::http::extract::{Extract, Incoming};
 use crate::http::range;
 
 /// Adds handlers to a [`Router`], with the method and path of their `#[route]`. Each needs a
@@ -38,9 +36,13 @@ const SCOPE_PREFIXES: [&str; 3] = [
     "/api/v1/communities/{community}",
 ];
 
-type BoxedHandler = Rc<
-    dyn Fn(HttpRequest, Payload) -> Pin<Box<dyn Future<Output = actix_web::Result<HttpResponse>>>>,
->;
+type StartHandler = dyn Fn(&mut Incoming) -> actix_web::Result<PendingAnswer>;
+
+#[derive(Clone)]
+struct BoxedHandler {
+    body_limit: Option<usize>,
+    start: Rc<StartHandler>,
+}
 
 struct Route {
     method: Method,
@@ -102,7 +104,7 @@ pub struct Router {
 
 impl Router {
     /// Adds a route that appears in the OpenAPI document. Called by [`add_routes`].
-    pub fn add<Args: FromRequest + Argument + 'static>(
+    pub fn add<Args: Extract + Argument + 'static>(
         &mut self,
         endpoint: Endpoint,
         default_tag: &'static str,
@@ -119,14 +121,12 @@ impl Router {
     }
 
     /// Adds a route that the OpenAPI document does not describe.
-    pub fn add_undocumented<Args>(
+    pub fn add_undocumented<Args: Extract + 'static>(
         &mut self,
         method: Method,
         path: &str,
         handler: impl Handler<Args, Output = Answer>,
-    ) where
-        Args: FromRequest + 'static,
-    {
+    ) {
         self.routes.push(Route {
             method,
             path: path.to_owned(),
@@ -191,25 +191,32 @@ impl Route {
         }
 
         resource.to(move |request: HttpRequest, payload: web::Payload| {
-            handler(request, payload.into_inner())
+            let BoxedHandler { body_limit, start } = handler.clone();
+            async move {
+                let mut incoming =
+                    Incoming::receive(request, payload.into_inner(), body_limit).await?;
+                let answer = start(&mut incoming)?;
+                // A large body holds a permit, which the handler may release early.
+                drop(incoming);
+                actix_web::Result::<_>::Ok(answer.await?)
+            }
         })
     }
 }
 
-fn box_handler<Args: FromRequest + 'static>(
+fn box_handler<Args: Extract + 'static>(
     handler: impl Handler<Args, Output = Answer>,
 ) -> BoxedHandler {
-    Rc::new(move |request, mut payload| {
-        let handler = handler.clone();
-        Box::pin(async move {
-            let arguments = Args::from_request(&request, &mut payload).await.map_err(Into::into)?;
-            Ok(handler.call(arguments).await?)
-        })
-    })
+    BoxedHandler {
+        body_limit: Args::body_limit(),
+        start: Rc::new(move |incoming| Ok(Box::pin(handler.call(Args::take(incoming)?)))),
+    }
 }
 
 #[cfg(test)]
 mod tests {
+    use actix_web::HttpResponse;
+
     use super::*;
     use crate::prelude::{Call, Public, response, route};
 

@@ -1,16 +1,14 @@
 //! A request to a staff route. Each of its transactions begins with the route's access check.
 
-use std::future::{Ready, ready};
 use std::ops::Deref;
 
-use actix_web::dev::Payload;
 use actix_web::web::Bytes;
-use actix_web::{FromRequest, HttpRequest};
 use yepiao_flows::accounts::access::Caller;
 
 use crate::http::access::{Access, Target};
 use crate::http::call::transactions::CallerFlow;
 use crate::http::call::{PendingAnswer, ReplyOrRefusal};
+use crate::http::extract::{Extract, Incoming};
 use crate::http::router;
 use crate::prelude::*;
 use crate::state::workers::AnyValue;
@@ -27,12 +25,12 @@ pub struct StaffCall<G = CommunityAccess> {
     pub(super) target: Target,
 }
 
-impl<G: 'static> FromRequest for StaffCall<G> {
-    type Error = actix_web::Error;
-    type Future = Ready<Result<Self, Self::Error>>;
-
-    fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
-        ready(Self::extract_now(request, payload))
+impl<G: 'static> Extract for StaffCall<G> {
+    fn take(incoming: &mut Incoming) -> actix_web::Result<Self> {
+        let (call, target) = <(Call, PathParams<Target>)>::take(incoming)?;
+        let access = router::find_access(&call.request);
+        let access = access.ok_or_else(|| Problem::new(&call.request, Code::Internal))?;
+        Ok(Self { call, access, target: target.into_inner() })
     }
 }
 
@@ -52,15 +50,6 @@ impl Call {
 }
 
 impl<G: 'static> StaffCall<G> {
-    fn extract_now(request: &HttpRequest, payload: &mut Payload) -> actix_web::Result<Self> {
-        let call = Call::from_request(request, payload).into_inner()?;
-        let target = PathParams::<Target>::from_request(request, payload).into_inner()?;
-        let access =
-            router::find_access(request).ok_or_else(|| Problem::new(request, Code::Internal))?;
-
-        Ok(Self { call, access, target: target.into_inner() })
-    }
-
     /// Runs a query.
     pub fn query<F>(self, job: F) -> PendingAnswer
     where
