@@ -11,12 +11,10 @@
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 #![warn(missing_docs)]
 
-#[cfg(feature = "service")]
-pub mod api;
 pub mod cli;
 pub mod election;
 #[cfg(feature = "service")]
-mod pages;
+pub mod pages;
 
 /// The procedures of an owners' meeting: roll import, the stages of a poll, nominations, notices
 /// and messages.

@@ -6,7 +6,8 @@ use yepiao_server::BuiltPages;
 // Defines `struct Built`, which embeds the folder that `build.rs` chose.
 include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
-pub(crate) const PAGES: BuiltPages = BuiltPages {
+/// The files that are embedded in the program.
+pub const PAGES: BuiltPages = BuiltPages {
     list: || Built::iter().collect(),
     read: |name| Built::get(name).map(|file| file.data),
 };

@@ -156,7 +156,6 @@ const ABOVE_ELECTION: &[&str] = &[
     "yepiao_api*",
     "yepiao_server*",
     "yepiao::assembly",
-    "yepiao::api",
 ];
 
 /// The one module that all routes may use.
@@ -393,7 +392,11 @@ fn commands_for_auditors_use_only_election_and_crypto() {
     let verify = "src/cli/verify/mod.rs";
     assert_violations(verify, "use yepiao_election::audit; use crate::cli::files;", &[]);
     assert_violations(verify, "use yepiao_store::Pool;", &[(1, "yepiao_store::Pool")]);
-    assert_violations("src/cli/trustee/sign.rs", "use crate::api;", &[(1, "yepiao::api")]);
+    assert_violations(
+        "src/cli/trustee/sign.rs",
+        "use crate::assembly;",
+        &[(1, "yepiao::assembly")],
+    );
     assert_violations("src/cli/service/serve.rs", "use yepiao_store::Pool;", &[]);
 }
 

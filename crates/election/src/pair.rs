@@ -226,11 +226,6 @@ impl<W: Write> Pair<W> {
         Some([self.people.tally_event?, self.area.tally_event?])
     }
 
-    /// The election.
-    pub const fn election(&self) -> &Election {
-        &self.election
-    }
-
     /// Verifies and appends a trustee's shares of both tallies. Neither is appended unless both are
     /// valid.
     pub fn share(

@@ -1,6 +1,6 @@
 //! API tokens as bearer tokens. `base/routes/api_tokens.rs` tries them on every route.
 
-use yepiao::api::Rates;
+use yepiao_server::Rates;
 
 use crate::builders::api_tokens::{TOKENS, expiring_in, token_request};
 use crate::builders::{OVERLAPPING, create_client};

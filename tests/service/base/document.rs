@@ -9,8 +9,8 @@ use crate::support::document::{document, operations};
 #[test]
 fn openapi_yaml_is_up_to_date() {
     for (path, current, options) in [
-        ("openapi.yaml", yepiao::api::election_openapi(), " --election"),
-        ("crates/api/all-operations.yaml", yepiao::api::openapi(), ""),
+        ("openapi.yaml", yepiao_api::election_openapi(), " --election"),
+        ("crates/api/all-operations.yaml", yepiao_api::openapi(), ""),
     ] {
         let file = std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")));
         assert!(

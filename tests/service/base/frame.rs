@@ -3,7 +3,7 @@
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 
-use yepiao::api::Rates;
+use yepiao_server::Rates;
 
 use crate::builders::claims;
 use crate::prelude::*;

@@ -230,7 +230,7 @@ fn the_service_serves_its_openapi_document(server: &Server) {
     let yaml = server.get("/api/openapi.yaml");
     let json = server.get("/api/openapi.json");
     assert_eq!((yaml.status, yaml.header("content-type")), (200, Some("application/yaml")));
-    assert!(yaml.bytes == yepiao::api::openapi().unwrap().as_bytes());
+    assert!(yaml.bytes == yepiao_api::openapi().unwrap().as_bytes());
     assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));
     assert!(
         serde_json::from_slice::<Value>(&json.bytes).unwrap()

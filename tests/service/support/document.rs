@@ -7,7 +7,7 @@ use serde_json::Value;
 /// The document as JSON.
 pub(crate) fn document() -> Value {
     static DOCUMENT: LazyLock<Value> =
-        LazyLock::new(|| serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap());
+        LazyLock::new(|| serde_norway::from_str(&yepiao_api::openapi().unwrap()).unwrap());
 
     DOCUMENT.clone()
 }

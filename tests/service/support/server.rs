@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
-use yepiao::api::{Keys, Rates, Running, Service, Settings, Sms, Time};
+use yepiao_flows::voting::convening::log::continuity::Replication;
+use yepiao_server::{Keys, Rates, Running, Service, Settings, Sms, Time};
 
 use crate::support::cluster::Database;
 use crate::support::gateway::GatewayKey;
@@ -236,7 +237,7 @@ impl Server {
         };
 
         lock_order::watch();
-        let service = Service::open(configure(&database)).unwrap();
+        let service = open_service(configure(&database));
         let invitation = secret(&service.invite_operator().unwrap());
 
         let (running, url) = start(service);
@@ -293,14 +294,12 @@ impl Server {
     /// Starts another instance with the given cache size.
     pub(crate) fn peer_with_cache(&self, bytes: u64) -> Self {
         self.start_peer_service(
-            Service::open(settings(&self.database, UNLIMITED_RATES, None))
-                .unwrap()
-                .with_cache_bytes(bytes),
+            open_service(settings(&self.database, UNLIMITED_RATES, None)).with_cache_bytes(bytes),
         )
     }
 
     fn start_peer(&self, settings: Settings) -> Self {
-        self.start_peer_service(Service::open(settings).unwrap())
+        self.start_peer_service(open_service(settings))
     }
 
     fn start_peer_service(&self, service: Service) -> Self {
@@ -711,8 +710,7 @@ impl Server {
             return secret(output.trim());
         }
         secret(
-            &Service::open(settings(&self.database, UNLIMITED_RATES, None))
-                .unwrap()
+            &open_service(settings(&self.database, UNLIMITED_RATES, None))
                 .invite_operator()
                 .unwrap(),
         )
@@ -835,9 +833,13 @@ fn settings(database: &str, rates: Rates, gateway: Option<&str>) -> Settings {
     }
 }
 
-fn start(service: Service) -> (Running, String) {
-    let running =
-        service.with_program(env!("CARGO_BIN_EXE_yepiao").into()).start("127.0.0.1:0").unwrap();
+fn open_service(settings: Settings) -> Service {
+    Service::open(settings, Replication::Unknown, yepiao::pages::PAGES).unwrap()
+}
+
+fn start(mut service: Service) -> (Running, String) {
+    service.program = env!("CARGO_BIN_EXE_yepiao").into();
+    let running = service.start("127.0.0.1:0", yepiao_api::ROUTES).unwrap();
     let url = format!("http://{}", running.address());
     (running, url)
 }

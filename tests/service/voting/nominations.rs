@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use yepiao::api::Rates;
+use yepiao_server::Rates;
 
 use crate::builders::nominations::{codes, form, unit};
 use crate::builders::{Nominee, next_code};

@@ -1,6 +1,6 @@
 //! Tests of a poll's public pages and of objections.
 
-use yepiao::api::Rates;
+use yepiao_server::Rates;
 
 use crate::builders::Stage;
 use crate::builders::drafts::{ROLL, election};

@@ -91,11 +91,6 @@ impl Delivery {
         matches!(self, Self::Waiting { at, .. } if at <= now)
     }
 
-    /// Whether the message is finished, except for late reports.
-    pub const fn is_over(self) -> bool {
-        matches!(self, Self::Delivered { .. } | Self::Failed { .. })
-    }
-
     /// Returns the state after `event`, for a message that is valid until `expires`. Invalid
     /// transitions are ignored, because reports can be late, duplicated or out of order.
     #[must_use]
@@ -194,7 +189,6 @@ mod tests {
             .after(Event::Arrived, 1, None)
             .after(Event::Taken, 2, None);
         assert_eq!(overtaken, Delivery::Delivered { at: 1 });
-        assert!(overtaken.is_over() && !sent.is_over());
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Tests of remote voting, in which an owner exchanges an SMS slip and a code for their credential.
 //! They also cover attackers who have only some of the required secrets.
 
-use yepiao::api::Rates;
+use yepiao_server::Rates;
 
 use crate::builders::claims::{of, register_staff_phone, submit};
 use crate::builders::nominations::codes;

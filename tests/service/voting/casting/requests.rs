@@ -1,6 +1,6 @@
 //! Tests of owners' requests for a paper ballot or a replacement slip.
 
-use yepiao::api::Rates;
+use yepiao_server::Rates;
 
 use crate::builders::rolls::number;
 use crate::builders::{Desk, agenda, roll};

@@ -29,27 +29,6 @@ impl Service {
             .is_ok_and(|times| !times.iter().any(|(_, at)| is_recent(*at)))
     }
 
-    /// Verifies a restored database against the latest signed checkpoints that people saved.
-    /// Returns the number of logs that still need a checkpoint. When that is 0, the service resumes
-    /// signing.
-    pub fn resume(&self, checkpoints: &[Vec<u8>]) -> Result<usize, StartFault> {
-        let parse = |bytes: &Vec<u8>| {
-            Note::parse(bytes).map_err(|fault| StartFault::Refused(fault.to_string()))
-        };
-        let notes = checkpoints.iter().map(parse).collect::<Result<Vec<Note>, StartFault>>()?;
-
-        self.record_proven_losses(&notes)?;
-        for note in &notes {
-            if let (_, RestoreVerdict::Lost { accepted: false, .. }) =
-                self.confirm_log(note, false)?
-            {
-                return Err(StartFault::Refused(problem::refusal_message(Refusal::CopyTooOld)));
-            }
-        }
-
-        Ok(self.list_unconfirmed_logs()?.len())
-    }
-
     /// Records the loss of log entries, if these checkpoints and receipts prove one. Refusals are
     /// ignored here, because [`Self::confirm_log`] reports them.
     pub fn record_proven_losses(&self, notes: &[Note]) -> Result<(), StartFault> {

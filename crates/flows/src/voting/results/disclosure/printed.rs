@@ -27,12 +27,6 @@ impl PrintedDisclosure {
         !self.warnings.is_empty()
     }
 
-    /// Returns every sentence, the most important first.
-    pub fn all_lines(&self) -> Vec<String> {
-        let sections = [&self.warnings, &self.notes, &self.figures, &self.details];
-        sections.into_iter().flatten().cloned().collect()
-    }
-
     fn add(&mut self, line: Line) {
         let group = match line.level {
             Level::Warning => &mut self.warnings,
