@@ -45,7 +45,7 @@ pub fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de
     Option::deserialize(value).map(Some)
 }
 
-/// A request body of at most `MAX` bytes, expected to contain a `T`. Extraction fails only if the
+/// A request body of at most `MAX` bytes, expected to contain a `T`. Receiving fails only if the
 /// connection fails. Other errors are reported after the access check, so that unauthorized callers
 /// cannot learn what a route accepts.
 pub struct Body<T, const MAX: usize = DEFAULT_MAX_BYTES> {

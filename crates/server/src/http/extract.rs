@@ -1,7 +1,8 @@
 //! Builds a handler's arguments from a request.
 //!
 //! actix's extractors are futures, which it combines in a new state machine for each handler. Only
-//! a JSON body has to be waited for, so the router receives that first, and the rest needs none.
+//! a JSON body has to be waited for, so the router receives it first, and then builds the
+//! arguments without a future.
 
 use actix_web::web::{Bytes, Path, Payload, Query};
 use actix_web::{FromRequest, HttpRequest, dev};
@@ -11,7 +12,7 @@ use crate::http::body::{Body, receive_body};
 use crate::http::call::Call;
 use crate::http::problem::Code;
 
-/// A request whose JSON body has arrived, if its handler takes one.
+/// A request, and the outcome of receiving its JSON body.
 pub struct Incoming {
     request: HttpRequest,
     payload: dev::Payload,
@@ -26,6 +27,7 @@ impl Incoming {
     ) -> actix_web::Result<Self> {
         let body = match body_limit {
             Some(limit) => receive_body(&request, &mut payload, limit).await?,
+            // Never read, because the handler takes no `Body`.
             None => Err(Code::Internal),
         };
         Ok(Self { request, payload, body })

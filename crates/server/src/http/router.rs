@@ -196,7 +196,7 @@ impl Route {
                 let mut incoming =
                     Incoming::receive(request, payload.into_inner(), body_limit).await?;
                 let answer = start(&mut incoming)?;
-                // A large body holds a permit, which the handler may release early.
+                // Drop this copy of the body, so that the handler can release its permit early.
                 drop(incoming);
                 actix_web::Result::<_>::Ok(answer.await?)
             }

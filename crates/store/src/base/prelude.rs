@@ -45,6 +45,7 @@ impl<R> QueryFragment<MultiBackend> for BoxedStatement<'_, R> {
     }
 
     /// `MultiConnection` asks for the SQL in each of its passes over a statement, so it is kept.
+    /// It always passes an empty `out`, so the bind parameters are numbered from 1.
     fn to_sql(&self, out: &mut SqlBuilder, backend: &MultiBackend) -> QueryResult<()> {
         if let Some(sql) = self.sql.get() {
             out.push_sql(sql);
