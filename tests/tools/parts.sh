@@ -124,12 +124,12 @@ run_part() {
     fuzz) check_fuzz_targets ;;
     timed) check_times ;;
     simulation) simulate_elections ;;
-    sqlite)
+    sqlite-core)
       find_tools
-      run_rust_tests sqlite
+      run_rust_tests "$1"
       step "examples in rustdoc, if there are any" plain cargo_test --doc
       ;;
-    slow | postgres* | archives)
+    sqlite | slow | postgres* | archives)
       find_tools
       run_rust_tests "$1"
       ;;
