@@ -223,6 +223,8 @@ test('takes pictures of an owner voting', async () => {
 
 test('takes pictures of the community page and My Home', async () => {
   const communityPage = await open('phone', `/e/${estate}`);
+  // The bar loads last, and can be hidden only once it is there.
+  await communityPage.locator('.demo-bar').waitFor();
   await saveScreenshot(communityPage, 'phone-estate', '正在投票');
   await saveInEnglish(communityPage, 'phone-community');
 
