@@ -27,12 +27,13 @@ async function singleFile(name) {
             : null,
       },
       {
-        // Our age files have only passphrases. The library's post-quantum recipients would bring a second copy of all
-        // curves.
+        // Our age files have only passphrases. The library's post-quantum recipients would only make the page
+        // larger.
         name: 'no-post-quantum',
         enforce: 'pre',
         resolveId: (source) => (source === '@noble/post-quantum/hybrid.js' ? '\0no-post-quantum' : null),
-        load: (id) => (id === '\0no-post-quantum' ? 'export const MLKEM768P256 = null, MLKEM768X25519 = null;' : null),
+        load: (id) =>
+          id === '\0no-post-quantum' ? 'export const ml_kem768_p256 = null, ml_kem768_x25519 = null;' : null,
       },
       {
         // An offline page has no service, so it needs no service banner and no part of the tour.
