@@ -54,13 +54,13 @@ pub(super) const ALL: &[Disturbance] = &[
     .only_if(Setting::has_paper),
     Disturbance::new("late-box", Trouble, AT_THE_BOXES, leave_box_open).only_if(Setting::has_paper),
     Disturbance::new("box-entered-late", Slip, AT_THE_BOXES, |run, _| {
-        run.adopt(Quirk::SealMisread)
+        run.adopt(Quirk::SealReadAsLate)
     })
     .only_if(Setting::has_paper)
-    .ends_within(SCANNING, reread_seal),
+    .ends_within(SCANNING, |run, _| reread_seal(run, Quirk::SealReadAsLate)),
     Disturbance::new("late-box-entered-on-time", Trouble, AT_THE_BOXES, overlook_late_box)
         .only_if(Setting::has_paper)
-        .ends_within(SCANNING, reread_seal),
+        .ends_within(SCANNING, |run, _| reread_seal(run, Quirk::SealReadAsTimely)),
     Disturbance::new("box-miscounted", Trouble, AT_THE_BOXES, |run, _| {
         run.adopt(Quirk::BoxMiscounted)
     })
@@ -137,12 +137,12 @@ fn leave_box_open(run: &mut Run<'_>, _: usize) -> Option<()> {
 }
 
 fn overlook_late_box(run: &mut Run<'_>, value: usize) -> Option<()> {
-    run.adopt(Quirk::SealMisread)?;
+    run.adopt(Quirk::SealReadAsTimely)?;
     leave_box_open(run, value)
 }
 
-fn reread_seal(run: &mut Run<'_>, _: usize) -> Option<()> {
-    run.abandon(Quirk::SealMisread)?;
+fn reread_seal(run: &mut Run<'_>, mistake: Quirk) -> Option<()> {
+    run.abandon(mistake)?;
     run.correct_boxes()
 }
 

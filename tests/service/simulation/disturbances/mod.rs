@@ -122,8 +122,10 @@ pub(super) enum Quirk {
     SignatureOverlooked(Room),
     /// The tellers notice a missing signature only after they have scanned the envelope.
     FaultOverlooked(Room),
-    /// The tellers take a timely box for a late one, or the other way round.
-    SealMisread,
+    /// The tellers take the first box for a late one, whatever its seal says.
+    SealReadAsLate,
+    /// They take it for a timely one. Envelopes that they then accept stay in the count.
+    SealReadAsTimely,
     BoxMiscounted,
     /// One counter reads the ballots aloud while the other types them.
     ReadAloud,

@@ -61,9 +61,10 @@ impl Run<'_> {
     }
 
     fn seems_late(&self, name: &str) -> bool {
-        let is_misread = name == BOXES[0] && self.quirks.contains(&Quirk::SealMisread);
+        let is_misread = |mistake| name == BOXES[0] && self.quirks.contains(&mistake);
 
-        (self.round().late_box == Some(name)) != is_misread
+        (self.round().late_box == Some(name) || is_misread(Quirk::SealReadAsLate))
+            && !is_misread(Quirk::SealReadAsTimely)
     }
 
     /// What the tellers believe about a box.
