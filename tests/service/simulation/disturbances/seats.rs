@@ -29,6 +29,11 @@ fn resign(run: &mut Run<'_>, room: Room) -> Option<()> {
 
 /// Two members resign together. A by-election for a single seat could not end in a tie.
 fn walk_out(run: &mut Run<'_>, _: usize) -> Option<()> {
+    // A typo can unseat a member, so the run without it would pick two different people.
+    if run.quirks.iter().any(|quirk| matches!(quirk, Quirk::Mistyped(_))) {
+        return None;
+    }
+
     let sitting = Vec::from_iter(run.list_sitting());
 
     run.world.news.extend(sitting.last_chunk::<2>()?.map(News::Resignation));
