@@ -125,7 +125,7 @@ impl Run<'_> {
         }
 
         self.check_members(&term, &elections);
-        self.check_size(&term, &elections);
+        self.check_size(&term, &elections, whole);
         self.check_tied_seats(&term, &elections);
     }
 
@@ -179,7 +179,7 @@ impl Run<'_> {
     }
 
     /// The committee has the seats that the owners voted for, in addition to the members they knew.
-    fn check_size(&mut self, term: &Value, elections: &[Election]) {
+    fn check_size(&mut self, term: &Value, elections: &[Election], whole: Option<usize>) {
         let sitting = self.list_sitting();
         let (mut least, mut most) = (self.world.incumbents.len(), self.world.incumbents.len());
         let mut may_be_even = false;
@@ -195,8 +195,7 @@ impl Run<'_> {
         }
 
         // Nobody has to leave because another person's election is annulled.
-        let mut positions =
-            elections.first().map_or(0, |one| one.position)..self.ledger.polls.len();
+        let mut positions = whole.unwrap_or(0)..self.ledger.polls.len();
         if positions.any(|position| is_annulled(&self.read_result(position), 0)) {
             most = most.max(sitting.len());
             may_be_even = true;
