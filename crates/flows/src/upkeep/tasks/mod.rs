@@ -196,6 +196,7 @@ pub fn load(
             .iter()
             .map(|counted| &counted.poll)
             .filter(|poll| polls::is_draft_for(poll, open_duty.duty))
+            .filter(|_| !repeats::has_alternate(open_duty, term.as_ref()))
             .chain(answer);
         if drafts
             .any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.row.id)))

@@ -66,12 +66,15 @@ pub(super) fn find_repeat_task(
         .map(|duty| task.with_deadline(Some(&duty.due))))
 }
 
-/// Whether repeating the poll would fulfil the duty. No election is needed for a seat that an
-/// alternate can take.
+/// Whether the duty is to fill a seat that an alternate can take, which needs no election.
+pub(super) fn has_alternate(open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
+    open_duty.duty == Duty::FillSeat
+        && term.is_some_and(|stored| stored.term.next_alternate().is_some())
+}
+
+/// Whether repeating the poll would fulfil the duty.
 pub(super) fn would_fulfil(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
-    let has_alternate = open_duty.duty == Duty::FillSeat
-        && term.is_some_and(|stored| stored.term.next_alternate().is_some());
-    !has_alternate
+    !has_alternate(open_duty, term)
         && PollPurpose::of_election(&poll.items)
             .is_some_and(|purpose| purpose.fulfils(open_duty.duty))
 }
