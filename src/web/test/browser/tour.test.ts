@@ -66,6 +66,7 @@ class Visitor extends Tourist {
     await this.click(this.page.getByLabel(/我承诺|I pledge/));
     await this.goOn();
     await this.see(/报名收到了|Nomination received/, 'nominated');
+    await expect(this.page.locator('.sent-trail')).not.toContainText(/短信|SMS/);
   }
 
   async publish(): Promise<void> {

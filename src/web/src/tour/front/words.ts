@@ -13,8 +13,8 @@ export const TEXTS = {
     'To use your own spreadsheet, open this on the computer that runs the tour.',
   ),
   promise: bilingual(
-    '试用在您的电脑上运行，不发短信，停止后数据随即删除。',
-    'The tour runs on your computer, sends no SMS and deletes its data when you stop it.',
+    '试用在您的电脑上运行，手机号和短信验证码都是模拟的，停止后数据随即删除。',
+    'The tour runs on your computer, simulates your phone number and SMS codes, and deletes its data when you stop it.',
   ),
   sampleFlat: bilingual('1栋1单元501', 'Flat 501'),
   sampleName: bilingual('林小满', 'Lin Xiaoman'),
