@@ -107,6 +107,16 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
     await reader.visit('#/result', { ...LAPTOP, colorScheme: 'light' }, (page) => shoot(page, 'public-edition-1280'));
   });
 
+  await test.step('the bars are long enough to read beside English labels', async () => {
+    await reader.visit('#/result', { ...LAPTOP, locale: 'en' }, async (page) => {
+      const bars = page.locator('.ranking .meter');
+      await expect(bars).toHaveCount(12);
+      const widths = await bars.evaluateAll((all) => all.map((bar) => bar.clientWidth));
+      expect(Math.min(...widths)).toBeGreaterThan(50);
+      await shoot(page, 'public-edition-en');
+    });
+  });
+
   await test.step('the public page links only to files that it can download', async () => {
     await reader.visit('#/files', USUAL_PHONE, async (page) => {
       const links = await page
