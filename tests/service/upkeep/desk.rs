@@ -140,6 +140,15 @@ fn the_preparatory_groups_deadline_is_computed_from_its_formation_date(server: &
             ["pointer"],
         "/group_formed_on"
     );
+
+    for day in ["2099-12-20", "0026-12-20"] {
+        let mistyped = json!({ "name": "湖光", "address": "湖光路", "rules": "national", "group_formed_on": day });
+        for answer in [change(&mistyped), operator.post("/api/v1/communities", &mistyped)] {
+            let error = &answer.problem(422, "field_invalid")["errors"][0];
+            assert_eq!([&error["pointer"], &error["code"]], ["/group_formed_on", "out_of_range"]);
+        }
+    }
+
     assert_eq!(change(&json!({ "group_formed_on": null })).ok(200)["group_formed_on"], Value::Null);
     assert_eq!(until(), Value::Null);
 }

@@ -165,6 +165,23 @@ impl CommunityInput {
     }
 }
 
+/// The day on which the preparatory group was formed, unless its year is clearly mistyped.
+pub(crate) fn find_formation_date(community: &Community, now: Timestamp) -> Result<Option<Date>> {
+    let today = local_date(community, now)?;
+    Ok(community.group_formed_on.map(Date::from).filter(|day| day.year() >= 1900 && *day <= today))
+}
+
+fn check_formation_date(community: &Community, now: Timestamp) -> Result<()> {
+    if community.group_formed_on.is_some() && find_formation_date(community, now)?.is_none() {
+        let messages = [
+            "请核对年份：要填今天或以前的日期。筹备组还没有成立的，请先空着",
+            "Check the year. The date must be today or earlier, so leave it empty until the group is formed",
+        ];
+        return Err(fields::invalid_field("group_formed_on", "out_of_range", messages));
+    }
+    Ok(())
+}
+
 /// Creates a community. Only operators may do this.
 pub fn create(ctx: &mut Context<'_>, caller: &Caller, input: CommunityInput) -> Result<Community> {
     access::require_operator(caller)?;
@@ -211,6 +228,7 @@ fn insert(
         unsupported_place: unsupported_place.flatten(),
         place_revision: 0,
     };
+    check_formation_date(&community, ctx.now)?;
     community.place_revision = place_news::find_revision(&community);
     community::add(ctx.conn, &community)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &community.id)?;
@@ -305,6 +323,7 @@ pub fn update(
         name
     };
     let group_formed_on = group_formed_on.unwrap_or(current.group_formed_on);
+    let is_date_changed = group_formed_on != current.group_formed_on;
     let mut community = Community {
         version,
         name,
@@ -315,6 +334,10 @@ pub fn update(
         unsupported_place: unsupported_place.unwrap_or(current.unsupported_place),
         ..current
     };
+    if is_date_changed {
+        check_formation_date(&community, ctx.now)?;
+    }
+
     let place = Jurisdiction::of(&community);
     if is_place_checked || place != earlier_place {
         community.place_revision = place_news::find_revision(&community);

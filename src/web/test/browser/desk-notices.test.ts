@@ -224,6 +224,13 @@ test('the first notice asks once for the contact and the group’s founding date
   await page.getByRole('button', { name: '取消' }).click();
   expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
   await page.getByLabel('有异议的，哪天以前提').fill('3月10日');
+
+  for (const day of ['2099-12-20', '61220-02-02', '0026-03-01']) {
+    await page.getByLabel('筹备组哪天成立的').fill(day);
+    await page.getByRole('button', { name: '读过了，定稿' }).click();
+    await page.getByText('请核对年份：要填今天或以前的日期。').waitFor();
+    await expect(page.getByLabel('筹备组哪天成立的')).toBeFocused();
+  }
   await page.getByLabel('筹备组哪天成立的').fill('2026-03-01');
 
   await expect(page.locator('.paper')).toContainText(/已于2026年3月1日成立[^]*3月10日/);

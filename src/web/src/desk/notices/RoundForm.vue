@@ -19,7 +19,7 @@ import { createAnswerSaver, proposeAnswers } from './answers.ts';
 import { describeRound, takeApproval } from './approval.ts';
 import { listCautions } from './doubts.ts';
 import DraftForm from './DraftForm.vue';
-import { fillForToday, listPlaceholders, type Gap } from './gaps.ts';
+import { fillForToday, formatValue, listPlaceholders, type Gap } from './gaps.ts';
 import { listWarnings, needsDates, splitPlaces } from './known.ts';
 import { saveNotice } from './requests.ts';
 import { TEXTS } from './words.ts';
@@ -85,6 +85,11 @@ const form = useTemplateRef<HTMLFormElement>('form');
 const highlightsEmptyFields = ref(false);
 const isRejected = ref(false);
 
+function describeProblem(gap: Gap): string {
+  if (fields.values[gap.key]?.trim()) return formatValue(gap, fields.values) ? '' : t(TEXTS.wrongDay);
+  return highlightsEmptyFields.value ? t(TEXTS.unfilled) : '';
+}
+
 async function finalise(): Promise<void> {
   highlightsEmptyFields.value = true;
   if (places.value.length === 0 || drafts.some(({ value }) => listPlaceholders(fillInParts(value)).length > 0)) {
@@ -148,16 +153,16 @@ async function closeEditor(): Promise<void> {
       <h2 v-if="drafts.length > 1">{{ t(nameKind(notice.kind)) }}</h2>
       <p v-for="fault in listFaults(notice)" :key="fault" class="panel bad">{{ fault }}</p>
       <TextField
-        v-for="{ key, label, example, lines, isDate } in listOwnGaps(notice, index)"
-        :key="key"
-        :model-value="fields.values[key] ?? ''"
-        :label="t(label)"
-        :hint="example ? t(example) : ''"
-        :type="isDate ? 'date' : 'text'"
-        :lines="lines ?? 1"
-        :most="lines ? 10000 : 200"
-        :wrong="highlightsEmptyFields && !fields.values[key]?.trim() ? t(TEXTS.unfilled) : ''"
-        @update:model-value="fields.values[key] = $event"
+        v-for="gap in listOwnGaps(notice, index)"
+        :key="gap.key"
+        :model-value="fields.values[gap.key] ?? ''"
+        :label="t(gap.label)"
+        :hint="gap.example ? t(gap.example) : ''"
+        :type="gap.isDate ? 'date' : 'text'"
+        :lines="gap.lines ?? 1"
+        :most="gap.lines ? 10000 : 200"
+        :wrong="describeProblem(gap)"
+        @update:model-value="fields.values[gap.key] = $event"
       />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />

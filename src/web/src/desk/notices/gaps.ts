@@ -5,6 +5,7 @@
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
 import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
+import { findToday } from '../local-time.ts';
 import { formatToday } from './known.ts';
 import { PARTS, TEXTS } from './words.ts';
 
@@ -14,7 +15,7 @@ export interface Gap {
   readonly label: Bilingual;
   readonly example?: Bilingual;
   readonly lines?: number;
-  /** Whether the value comes from a date picker, in the format `2026-06-01`. */
+  /** Whether the value is the day of a past event. It comes from a date picker, in the format `2026-06-01`. */
   readonly isDate?: boolean;
 }
 
@@ -121,10 +122,11 @@ export function listPlaceholders(parts: readonly NoticePart[]): Gap[] {
   return [...new Map(all.map((gap) => [gap.key, gap])).values()];
 }
 
-function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, string>>): string {
+/** Returns the text for a placeholder, which is empty if its value is missing or unusable. */
+export function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, string>>): string {
   const value = values[key]?.trim() ?? '';
   if (!isDate) return value;
-  return /^\d{4}-\d\d-\d\d$/.test(value) ? dayNamed(value).zh : '';
+  return /^(?:19|20)\d\d-\d\d-\d\d$/.test(value) && value <= findToday() ? dayNamed(value).zh : '';
 }
 
 /**

@@ -137,6 +137,7 @@ export const TEXTS = {
     'The notice is late, so voting will not open automatically. Post and photograph it now. “Today” will then show when voting can open and how to tell the owners.',
   ),
   unfilled: bilingual('这里还没有填。', 'This field is required.'),
+  wrongDay: bilingual('请核对年份：要填今天或以前的日期。', 'Check the year. The date must be today or earlier.'),
   text: bilingual('公告全文', 'The text of the notice'),
   mistake: bilingual('发现写错了', 'Found a mistake?'),
   mistakeNote: bilingual(

@@ -76,7 +76,8 @@ pub(super) fn collect_prefill(
             prefill.has_copied_nominations = nominations::has_copied_nominations(ctx, poll)?;
         }
         Kind::GroupFormed => {
-            prefill.formed = communities::get(ctx, access)?.group_formed_on.map(Into::into);
+            prefill.formed =
+                communities::find_formation_date(&communities::get(ctx, access)?, ctx.now)?;
             let chairs = list_staff_names(ctx, poll, Role::Chair)?;
             let mut members = list_staff_names(ctx, poll, Role::Member)?;
             members.extend(list_invited_colleagues(ctx, poll)?);
