@@ -18,7 +18,7 @@ info:
     The [full description](/api/docs?all) uses the same names, and adds notices, paper ballots, objections,
     the committee's work and the rest. `yepiao openapi` prints it.
   license: {name: Apache-2.0, identifier: Apache-2.0}
-  version: 0.8.0-dev
+  version: "0.8.0"
   x-steps:
   - title: Access
     operations: [invitations_accept, sessions_open, me_create_token, me_revoke_token, communities_list,

@@ -14,7 +14,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: 0.8.0-dev
+  version: "0.8.0"
 servers:
 - url: /
 paths:
