@@ -77,12 +77,14 @@ async fn show_service(call: Call) -> Answer {
         .collect();
 
     let sender = service.sms();
+    // The tour shows codes on its pages, and no other message.
+    let coverage = if service.tour().is_some() { Coverage::CodesOnly } else { sender.coverage() };
     let sms = SmsInfo {
-        available: sender.coverage().is_available(),
+        available: coverage.is_available(),
         signature: sender.signature().to_owned(),
-        codes_only: sender.coverage() == Coverage::CodesOnly,
+        codes_only: coverage == Coverage::CodesOnly,
         slip_has_link: sender.slip_has_link(),
-        phone_change_notices: notices::daily_quota(sender.coverage()),
+        phone_change_notices: notices::daily_quota(coverage),
     };
 
     Ok(HttpResponse::Ok().json(ServiceInfo {

@@ -33,8 +33,8 @@ export const service = reactive({
 /** Whether the service has an SMS provider. Like the next two, it is true until the service has answered. */
 export const hasSms = (): boolean => service.sms?.available !== false;
 
-/** Whether the service sends reminders, slips and confirmations as well as codes. The tour shows only codes. */
-export const sendsNotices = (): boolean => hasSms() && !service.sms?.codes_only && !service.isTour;
+/** Whether the service sends reminders, slips and confirmations as well as codes. */
+export const sendsNotices = (): boolean => hasSms() && !service.sms?.codes_only;
 
 /** Whether owners' phones can reach the service. */
 export const hasPublicAddress = (): boolean => service.hasPublicAddress;

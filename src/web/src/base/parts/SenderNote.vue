@@ -7,7 +7,7 @@ const SENDER = bilingual('短信的开头是', 'The message begins with ');
 </script>
 
 <template>
-  <p v-if="service.sms?.codes_only" class="small">
+  <p v-if="service.sms?.codes_only && !service.isTour" class="small">
     {{ t(SENDER) }}<b lang="zh-CN">【{{ service.sms.signature }}】</b>
   </p>
 </template>

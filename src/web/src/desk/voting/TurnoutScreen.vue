@@ -9,7 +9,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
-import { hasSms, service, serviceNow } from '../../base/service.ts';
+import { hasSms, serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
 import { useAction } from '../action.ts';
@@ -187,7 +187,7 @@ async function refresh(): Promise<void> {
                 <td v-if="!value.progress.poll.paper_only" class="number minor">{{ stair.handed_over }}</td>
                 <td>
                   <button
-                    v-if="isChair && hasSms() && !service.isTour && isOpen && stair.open.people > 0"
+                    v-if="isChair && hasSms() && isOpen && stair.open.people > 0"
                     type="button"
                     class="small-button"
                     @click="stairToRemind = stair"
