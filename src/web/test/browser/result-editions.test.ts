@@ -113,6 +113,8 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
       await expect(bars).toHaveCount(12);
       const widths = await bars.evaluateAll((all) => all.map((bar) => bar.clientWidth));
       expect(Math.min(...widths)).toBeGreaterThan(50);
+      // One scale for people, and one for area.
+      expect(new Set(widths).size).toBe(2);
       await shoot(page, 'public-edition-en');
     });
   });
