@@ -1,7 +1,8 @@
 //! Tests the routes behind the staff console: pending work, step previews and flat details.
 
-use crate::builders::{Stage, claims};
+use crate::builders::{Stage, claims, notices};
 use crate::prelude::*;
+use crate::support::database;
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,住宅,89.56,张三,990104194702218134,13904310001\n1,1,102,住宅,70.10,李四,990104196705178472,13904310002\n\
@@ -63,12 +64,21 @@ fn the_preparatory_group_notice_includes_its_formation_date(server: &Server) {
     });
     stage.chair.put(community, &stage.chair.get(community).etag(), &details).ok(200);
 
-    let (_, draft) = crate::builders::notices::begun(
-        &stage.chair,
-        &stage.poll,
-        &json!({ "kind": "group_formed" }),
-    );
+    let (_, draft) = notices::begun(&stage.chair, &stage.poll, &json!({ "kind": "group_formed" }));
     assert!(draft.to_string().contains("已于2026年2月3日成立"), "{draft}");
+}
+
+fn a_mistyped_year_from_an_earlier_release_stays_out_of_the_notice(server: &Server) {
+    let stage = Stage::new(server, &[matter("是否换电梯")]);
+    let (community, _) = stage.poll.split_once("/polls/").unwrap();
+    database::execute(server, "UPDATE communities SET group_formed_on = '2099-12-20';");
+
+    // It does not block a change to the other details either.
+    let details = json!({ "name": "湖光花园", "address": "湖光路1号", "rules": "national" });
+    stage.chair.put(community, &stage.chair.get(community).etag(), &details).ok(200);
+
+    let (_, draft) = notices::begun(&stage.chair, &stage.poll, &json!({ "kind": "group_formed" }));
+    assert!(draft.to_string().contains("已于【请填写】成立"), "{draft}");
 }
 
 fn the_work_list_shows_each_person_only_their_pending_tasks(server: &Server) {
@@ -240,6 +250,7 @@ fn the_flat_details_include_all_related_data_and_access_is_logged(server: &Serve
 stories!(
     all_invalid_fields_are_reported_together,
     the_preparatory_group_notice_includes_its_formation_date,
+    a_mistyped_year_from_an_earlier_release_stays_out_of_the_notice,
     the_work_list_shows_each_person_only_their_pending_tasks,
     a_due_notice_stays_on_the_task_list_until_it_is_written,
     the_preparatory_groups_deadline_is_computed_from_its_formation_date,

@@ -21,6 +21,9 @@ export const toLocalDay = (millis: number): string => dayOf(millis + BEIJING);
 
 export const findToday = (): string => toLocalDay(serviceNow());
 
+/** Whether a date picker's value is today or earlier, and has a plausible year. */
+export const isPastDay = (day: string): boolean => /^(?:19|20)\d\d-\d\d-\d\d$/.test(day) && day <= findToday();
+
 /** If `isEnd` is set, midnight becomes 24:00 on the previous day. */
 export function toLocal(time: string, isEnd = false): LocalTime {
   const millis = Date.parse(time) + BEIJING;

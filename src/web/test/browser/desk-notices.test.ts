@@ -225,6 +225,10 @@ test('the first notice asks once for the contact and the group’s founding date
   expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
   await page.getByLabel('有异议的，哪天以前提').fill('3月10日');
 
+  await page.getByLabel('筹备组哪天成立的').fill('0202-03-01');
+  await expect(page.locator('.paper')).toContainText('已于【请填写】');
+  await expect(page.locator('.field.wrong')).toHaveCount(0);
+
   for (const day of ['2099-12-20', '61220-02-02', '0026-03-01']) {
     await page.getByLabel('筹备组哪天成立的').fill(day);
     await page.getByRole('button', { name: '读过了，定稿' }).click();

@@ -86,8 +86,11 @@ const highlightsEmptyFields = ref(false);
 const isRejected = ref(false);
 
 function describeProblem(gap: Gap): string {
-  if (fields.values[gap.key]?.trim()) return formatValue(gap, fields.values) ? '' : t(TEXTS.wrongDay);
-  return highlightsEmptyFields.value ? t(TEXTS.unfilled) : '';
+  const value = fields.values[gap.key]?.trim();
+  // A year that is still being typed begins with 0.
+  const isUnfinished = !value || value.startsWith('0');
+  if (formatValue(gap, fields.values) || (isUnfinished && !highlightsEmptyFields.value)) return '';
+  return t(value ? TEXTS.wrongDay : TEXTS.unfilled);
 }
 
 async function finalise(): Promise<void> {

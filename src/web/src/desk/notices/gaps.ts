@@ -5,7 +5,7 @@
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
 import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
-import { findToday } from '../local-time.ts';
+import { isPastDay } from '../local-time.ts';
 import { formatToday } from './known.ts';
 import { PARTS, TEXTS } from './words.ts';
 
@@ -126,7 +126,7 @@ export function listPlaceholders(parts: readonly NoticePart[]): Gap[] {
 export function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, string>>): string {
   const value = values[key]?.trim() ?? '';
   if (!isDate) return value;
-  return /^(?:19|20)\d\d-\d\d-\d\d$/.test(value) && value <= findToday() ? dayNamed(value).zh : '';
+  return isPastDay(value) ? dayNamed(value).zh : '';
 }
 
 /**
