@@ -79,6 +79,7 @@ check_packages() {
   local -x YEPIAO_PROGRAM=$built/release/yepiao
   build_release
   step "walk through the release's API" plain run_python_check docs/reference/api-walk.py
+  step "smoke test of the release" plain run_python_check tests/checks/smoke "$YEPIAO_PROGRAM"
 
   # Where no release can be made, tests/checks/package makes a package for this machine.
   ! step "files of the release" tests/checks/packaged || package=$(realpath "$built"/dist/*_amd64.deb)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from installation import ROOT, expect
 
-sys.path.insert(0, str(ROOT / "docs/api"))
+sys.path.insert(0, str(ROOT / "tests/tools"))
 import trial
 
 VOTING_PERIOD = timedelta(days=1)

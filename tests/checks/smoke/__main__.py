@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parents[3] / "docs/api"))
+sys.path.append(str(Path(__file__).resolve().parents[3] / "tests/tools"))
 import basics
 import election
 import laptop

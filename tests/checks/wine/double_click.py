@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parents[3] / "docs/api"))
+sys.path.append(str(Path(__file__).resolve().parents[3] / "tests/tools"))
 import trial
 
 PREFIX = Path(os.environ["WINEPREFIX"])
