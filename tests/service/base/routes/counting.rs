@@ -41,7 +41,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         path: "/api/v1/public/trustee/record",
         who: Anybody,
         body: none,
-        status: 410,
+        status: 400,
     },
     RouteCase {
         method: "GET",

@@ -143,7 +143,11 @@ fn trustees_download_the_full_record_until_the_result_is_final(server: &Server) 
     assert_eq!(record.header("cache-control"), Some("no-store"));
     assert_eq!(find_edition(record), Edition::Full);
     assert_eq!(count_logged(&open, "looked.full_record_by_trustee"), before + 1);
-    server.get("/api/v1/public/trustee/record").problem(410, "trustee_link_worthless");
+
+    let download = || server.request("GET", "/api/v1/public/trustee/record");
+    download().header("Yepiao-Secret", "unknown").send().problem(410, "trustee_link_worthless");
+    // A client that forgot the header does not need a new link.
+    download().send().problem(400, "bad_request");
 
     open.try_finalize().ok(200);
     open.trustees[1].download_record(server).problem(410, "trustee_access_ended");

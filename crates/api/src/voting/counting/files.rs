@@ -173,6 +173,10 @@ async fn download_full_record(
 async fn download_trustee_record(call: Call) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
+    if secret.is_empty() {
+        return Err(call.problem(Code::BadRequest.into()));
+    }
+
     let poll = call
         .write_anonymous_value(move |ctx| Ok(full_record::admit_trustee(ctx, &secret)?))
         .await?;
