@@ -78,7 +78,7 @@ async fn show_service(call: Call) -> Answer {
 
     let sender = service.sms();
     // The tour shows codes on its pages, and no other message.
-    let coverage = if service.tour().is_some() { Coverage::CodesOnly } else { sender.coverage() };
+    let coverage = if service.guide().is_some() { Coverage::CodesOnly } else { sender.coverage() };
     let sms = SmsInfo {
         available: coverage.is_available(),
         signature: sender.signature().to_owned(),
